@@ -20,7 +20,7 @@ var pictures = (function(exports) {
 		if (!(flags & 1)) __defProp(target, Symbol.toStringTag, { value: "Module" });
 		return flags & 2 ? target : Object.preventExtensions(target);
 	};
-	// www/engine/refusal.ts
+	// www/base/engine/refusal.ts
 	/** Wraps a function of a tool's module or of the command line, which refuses with a plain `Error`. It must not call the page's code. */
 	function withRefusals(call) {
 		return (...args) => {
@@ -42,7 +42,7 @@ var pictures = (function(exports) {
 		/** Whether a request was refused. Anything else that is thrown is a bug, or a failure of the engine. */
 		isRefusal$1 = (thrown) => typeof thrown === "object" && thrown !== null && ("isRefusal" in thrown || isParseError(thrown));
 	}));
-	// www/export/headless/engine.ts
+	// www/embed/headless/engine.ts
 	/** Returns the session that the command line has opened. */
 	function connect(ask) {
 		native = withRefusals(ask);
@@ -377,7 +377,7 @@ var pictures = (function(exports) {
 			}]
 		}
 	];
-	// www/engine/scenario.ts
+	// www/base/engine/scenario.ts
 	function scenarioShape(scenario) {
 		if (scenario.fork) return scenario.fork.isTimed ? "timesThenMoves" : "stepsThenMoves";
 		if (hasSteps(scenario)) return "steps";
@@ -435,68 +435,8 @@ var pictures = (function(exports) {
 		/** The names of a line such as `servers A B C`, by server. */
 		serverNames = ({ names }) => new Map(names.map((name, i) => [`S${i + 1}`, name]));
 	}));
-	// www/explain/format.ts
-	/** A point in time for the reader, always with the same number of decimals: `0.4 ms`, `1 284.6 ms`, `12.35 s`. */
-	function time(us) {
-		if (us < 1e7) return `${inGroups((us / 1e3).toFixed(1))} ms`;
-		return `${inGroups((us / 1e6).toFixed(2))} s`;
-	}
-	/** `1.9 ms`, `189 ms`, `10.9 s`, `12.5 min`. Whole milliseconds are rounded down, as `raft run` does. */
-	function lengthText(us) {
-		if (us < 1e4) return `${Math.floor(us / 100) / 10} ms`;
-		if (us < 1e6) return `${Math.floor(us / 1e3)} ms`;
-		return us < 6e8 ? `${Math.round(us / 1e5) / 10} s` : `${Math.round(us / 6e6) / 10} min`;
-	}
-	function durationParts(us) {
-		if (us < 1e3) return [String(us), "µs"];
-		return us < 1e6 ? [withoutZeros(us / 1e3), "ms"] : [withoutZeros(us / 1e6), "s"];
-	}
-	/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`, `S1–S50 and C1`. */
-	function list$1(all, last = "and") {
-		const names = shortList(all);
-		if (names.length < 2) return names.join("");
-		return `${names.slice(0, -1).join(", ")} ${last} ${names[names.length - 1]}`;
-	}
-	function inRanges(names) {
-		const isServer = (name) => /^S\d+$/.test(name);
-		const ids = new Set(names.filter(isServer).map((name) => Number(name.slice(1))));
-		const sorted = [...ids].sort((a, b) => a - b);
-		const lasts = sorted.filter((id) => !ids.has(id + 1));
-		return [...sorted.filter((id) => !ids.has(id - 1)).map((first, i) => first === lasts[i] ? `S${first}` : `S${first}–S${lasts[i]}`), ...names.filter((name) => !isServer(name))];
-	}
-	function withoutZeros(n, digits = 1) {
-		return inGroups(String(Number(n.toFixed(digits))));
-	}
-	function inGroups(digits) {
-		const [whole = "", fraction] = digits.split(".");
-		const spaced = whole.replace(/\B(?=(\d{3})+$)/g, THIN);
-		return fraction === void 0 ? spaced : `${spaced}.${fraction}`;
-	}
-	var THIN, serverName, serverNumber, clientName, duration, percent, entries, verb, LONGEST_LIST, shortList, isServer;
-	var init_format = __esmMin((() => {
-		THIN = " ";
-		/** The name of a server: `S3`. */
-		serverName = (id) => `S${id}`;
-		/** The number by which the engine knows a server. */
-		serverNumber = (name) => Number(name.slice(1));
-		/** The name of a client: `C1`. */
-		clientName = (id) => `C${id}`;
-		/** A duration for the reader, without trailing zeros: `50 ms`, `213.4 ms`, `2 s`. */
-		duration = (us) => durationParts(us).join(" ");
-		/** Parts per million as a percentage for the reader: `2.5 %`. */
-		percent = (ppm) => `${withoutZeros(ppm / 1e4, 2)} %`;
-		/** A range of log entries: `entry 4`, `entries 4–6`. */
-		entries = (from, through) => from === through ? `entry ${from}` : `entries ${from}–${through}`;
-		/** The form of a verb that fits these names: `verb(names, 'is', 'are')`. */
-		verb = (names, ofOne, ofSeveral) => names.length > 1 ? ofSeveral : ofOne;
-		/** A longer list has ranges. */
-		LONGEST_LIST = 12;
-		shortList = (all) => all.length > LONGEST_LIST ? inRanges(all) : all;
-		isServer = (name) => name.startsWith("S");
-	}));
 	// www/generated/rules.ts
 	init_scenario();
-	init_format();
 	/** For each rule: its name, its section in the paper, the property that it protects, and its text. */
 	var RULES$1 = [
 		[
@@ -824,7 +764,67 @@ var pictures = (function(exports) {
 			"A command takes effect once, even if the client sends it several times."
 		]
 	];
-	// www/scenario/hash.ts
+	// www/run/explain/format.ts
+	/** A point in time for the reader, always with the same number of decimals: `0.4 ms`, `1 284.6 ms`, `12.35 s`. */
+	function time(us) {
+		if (us < 1e7) return `${inGroups((us / 1e3).toFixed(1))} ms`;
+		return `${inGroups((us / 1e6).toFixed(2))} s`;
+	}
+	/** `1.9 ms`, `189 ms`, `10.9 s`, `12.5 min`. Whole milliseconds are rounded down, as `raft run` does. */
+	function lengthText(us) {
+		if (us < 1e4) return `${Math.floor(us / 100) / 10} ms`;
+		if (us < 1e6) return `${Math.floor(us / 1e3)} ms`;
+		return us < 6e8 ? `${Math.round(us / 1e5) / 10} s` : `${Math.round(us / 6e6) / 10} min`;
+	}
+	function durationParts(us) {
+		if (us < 1e3) return [String(us), "µs"];
+		return us < 1e6 ? [withoutZeros(us / 1e3), "ms"] : [withoutZeros(us / 1e6), "s"];
+	}
+	/** A list of names: `S1`, `S1 and S2`, `S1, S2 and S3`, `S1–S50 and C1`. */
+	function list$1(all, last = "and") {
+		const names = shortList(all);
+		if (names.length < 2) return names.join("");
+		return `${names.slice(0, -1).join(", ")} ${last} ${names[names.length - 1]}`;
+	}
+	function inRanges(names) {
+		const isServer = (name) => /^S\d+$/.test(name);
+		const ids = new Set(names.filter(isServer).map((name) => Number(name.slice(1))));
+		const sorted = [...ids].sort((a, b) => a - b);
+		const lasts = sorted.filter((id) => !ids.has(id + 1));
+		return [...sorted.filter((id) => !ids.has(id - 1)).map((first, i) => first === lasts[i] ? `S${first}` : `S${first}–S${lasts[i]}`), ...names.filter((name) => !isServer(name))];
+	}
+	function withoutZeros(n, digits = 1) {
+		return inGroups(String(Number(n.toFixed(digits))));
+	}
+	function inGroups(digits) {
+		const [whole = "", fraction] = digits.split(".");
+		const spaced = whole.replace(/\B(?=(\d{3})+$)/g, THIN);
+		return fraction === void 0 ? spaced : `${spaced}.${fraction}`;
+	}
+	var THIN, serverName, serverNumber, clientName, duration, percent, entries, verb, LONGEST_LIST, shortList, isServer;
+	var init_format = __esmMin((() => {
+		THIN = " ";
+		/** The name of a server: `S3`. */
+		serverName = (id) => `S${id}`;
+		/** The number by which the engine knows a server. */
+		serverNumber = (name) => Number(name.slice(1));
+		/** The name of a client: `C1`. */
+		clientName = (id) => `C${id}`;
+		/** A duration for the reader, without trailing zeros: `50 ms`, `213.4 ms`, `2 s`. */
+		duration = (us) => durationParts(us).join(" ");
+		/** Parts per million as a percentage for the reader: `2.5 %`. */
+		percent = (ppm) => `${withoutZeros(ppm / 1e4, 2)} %`;
+		/** A range of log entries: `entry 4`, `entries 4–6`. */
+		entries = (from, through) => from === through ? `entry ${from}` : `entries ${from}–${through}`;
+		/** The form of a verb that fits these names: `verb(names, 'is', 'are')`. */
+		verb = (names, ofOne, ofSeveral) => names.length > 1 ? ofSeveral : ofOne;
+		/** A longer list has ranges. */
+		LONGEST_LIST = 12;
+		shortList = (all) => all.length > LONGEST_LIST ? inRanges(all) : all;
+		isServer = (name) => name.startsWith("S");
+	}));
+	// www/run/scenario/hash.ts
+	init_format();
 	/** The 32-bit FNV-1a hash of a text's UTF-16 units. Stored IDs depend on it. */
 	function hashOf(text) {
 		let hash = 0x811c9dc5;
@@ -938,6 +938,10 @@ var pictures = (function(exports) {
 		}
 		return words.length > 0 ? words : void 0;
 	}
+	/** The layers that follow a picture. */
+	function layersAfter(name, words) {
+		return words.filter((word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name);
+	}
 	var PICTURE_NAMES, isPictureName, traitsOf, layersOf$1, timeOf$2, isClickable, COMBINATIONS, readPictures, wordsOf$2;
 	var init_show = __esmMin((() => {
 		init_picture_words();
@@ -955,7 +959,7 @@ var pictures = (function(exports) {
 		/** The words of a list, with English or Chinese punctuation between them. */
 		wordsOf$2 = (list) => list.match(/[^\s,，、;；]+/g) ?? [];
 	}));
-	// www/scenario/server-names.ts
+	// www/run/scenario/server-names.ts
 	/** `S3` for the third name, in any case. Any other word stays as it is. */
 	function serverId(word, names) {
 		const place = names.includes(word) ? names.indexOf(word) : names.map(folded$1).indexOf(folded$1(word));
@@ -981,7 +985,7 @@ var pictures = (function(exports) {
 		*/
 		isListMarker = (text) => /^[^a]*(a{1,4}[^a]+)?$/.test(text.replace(/\p{L}/gu, "a"));
 	}));
-	// www/explain/analysis/line.ts
+	// www/run/explain/analysis/line.ts
 	var LINE_IDS;
 	var init_line = __esmMin((() => {
 		LINE_IDS = [
@@ -991,7 +995,7 @@ var pictures = (function(exports) {
 			"reads"
 		];
 	}));
-	// www/translations/phrase.ts
+	// www/base/translations/phrase.ts
 	/** The parts of a label, with a value in place of each `#`. `#2` stands for the second value. */
 	function partsOf$5(label, values) {
 		let next = 0;
@@ -1068,7 +1072,7 @@ var pictures = (function(exports) {
 		withIdsReplaced = (text, names) => names ? text.replace(ID, (id) => names.get(id) ?? id) : text;
 		plainText = (runs) => runs.map(({ text }) => text).join("");
 	}));
-	// www/translations/t.ts
+	// www/base/translations/t.ts
 	/** Lets `t` use other labels while `draw` runs. Without labels, that is English. */
 	function withLabels(chosen, draw) {
 		const before = labels;
@@ -1090,7 +1094,7 @@ var pictures = (function(exports) {
 		/** Marks a label in a constant, which is evaluated before the language is known. Pass it to `t` where it is shown. */
 		translatable = (label) => label;
 	}));
-	// www/scenario/control-groups.ts
+	// www/run/scenario/control-groups.ts
 	var GROUPS$1;
 	var init_control_groups = __esmMin((() => {
 		init_t();
@@ -1252,7 +1256,7 @@ var pictures = (function(exports) {
 			};
 		};
 	}));
-	// www/scene/speed.ts
+	// www/stage/scene/speed.ts
 	/** The position of the speed that is nearest to this one. */
 	function nearestSpeed(requested) {
 		const distances = SPEEDS$1.map((speed) => Math.abs(Math.log(speed / requested)));
@@ -1279,7 +1283,7 @@ var pictures = (function(exports) {
 		/** Simulated seconds per second at a position in {@link SPEEDS}. */
 		speedAt = (position) => SPEEDS$1[position ?? 6] ?? 1;
 	}));
-	// www/scene/formats.ts
+	// www/stage/scene/formats.ts
 	function oneOf(choices) {
 		const listed = choices.slice(0, MAX_LISTED).join(", ");
 		return {
@@ -1507,7 +1511,7 @@ var pictures = (function(exports) {
 			].filter(Boolean).join(".")
 		};
 	}));
-	// www/scene/figure-formats.ts
+	// www/stage/scene/figure-formats.ts
 	function someOf(choices) {
 		return {
 			expected: `any of ${choices.join(", ")}`,
@@ -1542,7 +1546,7 @@ var pictures = (function(exports) {
 		}
 		return Object.fromEntries(texts);
 	}
-	var LONGEST_LABEL, MAX_TEXTS, MAX_BUTTONS, LONGEST_BUTTON, escaped, KEY, ESCAPED_KEY, unescaped$1, TEXTS_IN_YAML, LABELS$2, NAMES$2, FOLLOW, LABELLED_IN_YAML, BUTTONS, MAX_CASES, CASES, SLIDER_RANGE, SLIDER, PARTS$2, HIDE;
+	var LONGEST_LABEL, MAX_TEXTS, MAX_BUTTONS, LONGEST_BUTTON, escaped, KEY, ESCAPED_KEY, unescaped$1, TEXTS_IN_YAML, LABELS$1, NAMES$2, FOLLOW, LABELLED_IN_YAML, BUTTONS, MAX_CASES, CASES, SLIDER_RANGE, SLIDER, PARTS$2, HIDE;
 	var init_figure_formats = __esmMin((() => {
 		init_show();
 		init_server_names();
@@ -1569,7 +1573,7 @@ var pictures = (function(exports) {
 			hasFreeText: true,
 			item: (text, key) => key ? `${escaped(key)}=${escaped(text)}` : escaped(text).replace("\\=", "=")
 		};
-		LABELS$2 = {
+		LABELS$1 = {
 			...TEXTS_IN_YAML,
 			expected: `up to ${MAX_TEXTS} labels of at most ${LONGEST_LABEL} characters, such as “leader=primary, follower=replica”`,
 			read: (text) => readTexts(text, LONGEST_LABEL),
@@ -1583,7 +1587,7 @@ var pictures = (function(exports) {
 				return texts && Object.fromEntries(Object.entries(texts).map(([key, name]) => [serverId(key, names), name]));
 			},
 			write(names) {
-				return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS$2.write(names);
+				return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS$1.write(names);
 			}
 		};
 		/** `nth` counts the client's operations from 1. */
@@ -1679,7 +1683,7 @@ var pictures = (function(exports) {
 			write: (words) => words.join(" ")
 		};
 	}));
-	// www/scene/fields.ts
+	// www/stage/scene/fields.ts
 	function field(name, format, initial, options) {
 		return {
 			name,
@@ -1739,7 +1743,7 @@ var pictures = (function(exports) {
 			read: (text) => COUNT.read(text) ?? oneOf(WAYS$1).read(text),
 			write: String
 		};
-		/** `puzzles/puzzle.ts` parses these fields, so that only a page with a puzzle downloads their parsers. */
+		/** `features/puzzles/puzzle.ts` parses these fields, so that only a page with a puzzle downloads their parsers. */
 		PUZZLE_TEXT = {
 			...IDENTIFIER,
 			expected: "at most 600 characters",
@@ -1920,7 +1924,7 @@ isOn: optional("figure", FLAG) },
 				/** The language of a figure's labels, and of the results of its steps: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
 				lang: optional("lang", IDENTIFIER),
 				/** Replaces single labels, such as `leader=primary, follower=replica`. */
-				labels: optional("labels", LABELS$2),
+				labels: optional("labels", LABELS$1),
 				/** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
 				chart: optional("chart", {
 					...IDENTIFIER,
@@ -2065,7 +2069,7 @@ isOn: optional("figure", FLAG) },
 			}
 		};
 	}));
-	// www/scene/scene.ts
+	// www/stage/scene/scene.ts
 	function initial(section) {
 		return Object.fromEntries(rowsOf$6(section).map(([key, field]) => [key, field.initial]));
 	}
@@ -2192,7 +2196,7 @@ isOn: optional("figure", FLAG) },
 		/** Whether a lesson or a question determines the run. */
 		isGuided = (mode) => mode?.type === "lesson" || mode?.type === "logs";
 	}));
-	// www/scene/yaml-values.ts
+	// www/stage/scene/yaml-values.ts
 	init_scene();
 	init_formats();
 	var BLOCK_SCALAR = /^[|>][+\d-]{0,2}(?:\s+#.*)?$/;
@@ -2264,7 +2268,7 @@ isOn: optional("figure", FLAG) },
 			return value;
 		}
 	}
-	// www/scene/field-entries.ts
+	// www/stage/scene/field-entries.ts
 	var MARKED_LINE = /^\s*#[|｜](\s*)(.*)$/s;
 	var FIELD_LINE = /^\s*#[|｜]\s*([a-z][\w-]*)\s*([:：])?(.*)$/is;
 	var OPEN_LIST = /^[[{][^\]}]*$/;
@@ -2313,7 +2317,7 @@ isOn: optional("figure", FLAG) },
 		while (below.at(-1) === "") below.pop();
 		return below;
 	}
-	// www/scene/figure-text.ts
+	// www/stage/scene/figure-text.ts
 	init_show();
 	init_server_names();
 	init_fields();
@@ -2426,7 +2430,7 @@ isOn: optional("figure", FLAG) },
 		const isSwap = a[0] === b[1] && a[1] === b[0];
 		return isWithin(typos - 1, a.slice(1), b) || isWithin(typos - 1, a, b.slice(1)) || isWithin(typos - 1, a.slice(isSwap ? 2 : 1), b.slice(isSwap ? 2 : 1));
 	}
-	// www/puzzles/allowed.ts
+	// www/features/puzzles/allowed.ts
 	init_refusal();
 	init_server_names();
 	/** Named after their steps, except that `write` is `put` and `read` is `get`. */
@@ -2527,7 +2531,7 @@ isOn: optional("figure", FLAG) },
 			isOnce && "once"
 		].filter(Boolean).join(" ");
 	}
-	// www/explain/quorum.ts
+	// www/run/explain/quorum.ts
 	/** The running servers that a server or client reaches in both directions. A server reaches itself. */
 	function reachedBy({ reach, servers }, name) {
 		const { unreachable } = reachOf(reach, name);
@@ -2578,7 +2582,7 @@ isOn: optional("figure", FLAG) },
 		/** Whether every set of voters has a majority. */
 		isMajority$1 = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
 	}));
-	// www/scenario/step-lines.ts
+	// www/run/scenario/step-lines.ts
 	/** The first number that the text does not write yet. */
 	function freeValue(text, least = 1) {
 		const taken = new Set(text.match(/(?<==)\d+/g));
@@ -2594,7 +2598,7 @@ isOn: optional("figure", FLAG) },
 		replicateLine = (via = "") => `replicate${clause("via", via)}`;
 		allMessagesLine = (verb, from, to) => `${verb} all ${from}->${to}`;
 	}));
-	// www/moves/typed/kinds.ts
+	// www/stage/moves/typed/kinds.ts
 	function step(label, values, line) {
 		return {
 			label,
@@ -2902,7 +2906,7 @@ isOn: optional("figure", FLAG) },
 			"rule": "on"
 		};
 	}));
-	// www/engine/settings.ts
+	// www/base/engine/settings.ts
 	/** A scope for the reader: `S1`, `S1 → S2`, `europe ↔ us`. Empty for all servers and links. */
 	function scopeText(scope) {
 		if (!scope || typeof scope === "string") return scope ?? "";
@@ -2950,7 +2954,7 @@ isOn: optional("figure", FLAG) },
 		] : [value];
 		isSameValue = (a, b) => String(partsOf$4(a)) === String(partsOf$4(b));
 	}));
-	// www/lessons/lines.ts
+	// www/run/conditions/lines.ts
 	init_settings$1();
 	/** Whether an entry has the content that a lesson names, such as `x=1` or `no-op`. A lesson quotes other entries as the engine prints them. */
 	function hasContent({ kind, operation, record, text }, content) {
@@ -2958,7 +2962,7 @@ isOn: optional("figure", FLAG) },
 		if (operation?.type === "Put" && !record) return content === `${operation.key}=${operation.value}`;
 		return content === text;
 	}
-	// www/lessons/conditions.ts
+	// www/run/conditions/conditions.ts
 	init_engine$1();
 	init_quorum();
 	init_server_names();
@@ -3157,47 +3161,7 @@ isOn: optional("figure", FLAG) },
 			holds: parse(words)
 		};
 	}
-	// www/moves/typed/append.ts
-	init_engine$1();
-	init_settings$1();
-	var openAfter = (text, base) => base?.reopen(text) ?? openSession(text);
-	/** Offers look only at the ends of the logs. */
-	var LAST_ENTRIES = 9;
-	/** The moment after the last move. */
-	function endOf$1(text, base) {
-		const session = openAfter(text, base);
-		try {
-			const scenario = session.scenario();
-			session.seek(scenario.endUs);
-			return {
-				scenario,
-				frame: session.frame(0, LAST_ENTRIES)
-			};
-		} finally {
-			session.free();
-		}
-	}
-	/** None of these steps stops the run if it fails. `clients` is a number of clients that certainly exist. */
-	function stepsOf$1(move, frameOf, clients = 0) {
-		if (move[0] === "run" || move[0] === "runWithoutElections") return [lineOf$2(move)];
-		return [...preparationOf(move, clients, frameOf), lineOf$2(move)].map((line) => `try ${line}`);
-	}
-	/** `text` has a fork, as from `Session.forkedText`. Throws a refusal. */
-	function withTypedMoves(text, moves, base) {
-		const scenario = parseScenario(text);
-		const steps = scenario.steps.filter(({ kind }) => kind !== "end").map((step) => step.text);
-		const frameOf = () => endOf$1(editScenario(text, { steps }), base).frame;
-		for (const move of moves) steps.push(`move ${move.join(" ")}`, ...stepsOf$1(move, frameOf, scenario.clients));
-		return editScenario(text, { steps });
-	}
-	/** Enough for a split vote or two, and for the winner to repair the logs. */
-	var TIMEOUTS_TO_RUN = 5;
-	function letItRun(settings, servers) {
-		let longestUs = 0;
-		for (let n = 1; n <= servers; n++) longestUs = Math.max(longestUs, settingValue(settings, "election-timeout", serverName(n)).maxUs);
-		return ["run", valueText$1("time", TIMEOUTS_TO_RUN * longestUs)];
-	}
-	// www/scenario/possible-actions.ts
+	// www/run/scenario/possible-actions.ts
 	function possibleActions(server, frame) {
 		const { id, up, paused, role, term, lastApplied } = server;
 		const { voters } = currentConfiguration(frame);
@@ -3232,25 +3196,20 @@ isOn: optional("figure", FLAG) },
 		init_quorum();
 		isOutsideCluster = (server, frame) => server.removed || membership(server, frame) === "not a member";
 	}));
-	// www/scenario/chooser.ts
+	// www/run/scenario/chooser.ts
 	/** The servers for which an action is possible, or all, without those in `except`. */
 	function candidatesFor(frame, action, ...except) {
 		return frame.servers.filter((server) => !except.includes(server.id) && (action === "any" || possibleActions(server, frame)[action])).map(({ id }) => id);
 	}
 	var init_chooser = __esmMin((() => {
 		init_possible_actions();
-	})), 
-	// www/moves/typed/menu.ts
-	isQuestion;
-	var init_menu = __esmMin((() => {
-		isQuestion = (pick) => "question" in pick;
 	}));
-	// www/explain/explanation.ts
+	// www/run/explain/explanation.ts
 	/** Ends a `switch` over all types of a value. The compiler reports every type that the `switch` forgets, so this never runs. */
 	function undescribed(value) {
 		throw new Error(`No description for ${JSON.stringify(value)}`);
 	}
-	// www/explain/operation.ts
+	// www/run/explain/operation.ts
 	/** An operation as text: `put x=1`, or the author's words in quotes. */
 	function operation(op) {
 		if (op.words) return `“${op.words}”`;
@@ -3283,7 +3242,6 @@ isOn: optional("figure", FLAG) },
 	}
 	var writtenValue, isRead, isInitialEntry, staleWord, plainCommand;
 	var init_operation = __esmMin((() => {
-		init_format();
 		/** What an operation writes: a value, or `null` if it deletes or reads. */
 		writtenValue = (op) => "value" in op ? op.value : null;
 		isRead = ({ type }) => type === "Get" || type === "Read";
@@ -3294,8 +3252,7 @@ isOn: optional("figure", FLAG) },
 		/** A command without its client and its number, which the log stores with it: `C1.7 put x=1` becomes `put x=1`. */
 		plainCommand = (command) => command.replace(/^C\d+\.\d+(\+\d+)? /, "");
 	}));
-	// www/explain/suggested-operations.ts
-	init_menu();
+	// www/run/explain/suggested-operations.ts
 	init_operation();
 	/** A key, by default the one that the clients use, and a number that nobody has written there. */
 	function suggestWrite({ clients, servers }, wanted) {
@@ -3310,7 +3267,7 @@ isOn: optional("figure", FLAG) },
 			value: 1 + clients.reduce((sum, { waiting }) => sum + waiting, 0) + Math.max(0, ...values)
 		};
 	}
-	// www/scenario/commands.ts
+	// www/run/scenario/commands.ts
 	var HEAL, partition, set, ask$1;
 	var init_commands = __esmMin((() => {
 		HEAL = { type: "heal" };
@@ -3335,7 +3292,7 @@ isOn: optional("figure", FLAG) },
 			via
 		});
 	}));
-	// www/scenario/partition.ts
+	// www/run/scenario/partition.ts
 	/** The commands that move servers or clients to another side of the network; `null` if nothing would change. */
 	function moveCommand({ groups, cuts, servers, clients }, who, to) {
 		const before = groups ?? [[...servers, ...clients].map(({ id }) => id)];
@@ -3395,7 +3352,48 @@ isOn: optional("figure", FLAG) },
 		/** Servers before clients, each by number. */
 		inOrder$2 = (names) => [...names].sort((a, b) => b.charCodeAt(0) - a.charCodeAt(0) || Number(a.slice(1)) - Number(b.slice(1)));
 	}));
-	// www/what-if/offers.ts
+	// www/stage/moves/typed/append.ts
+	init_engine$1();
+	init_settings$1();
+	init_format();
+	var openAfter = (text, base) => base?.reopen(text) ?? openSession(text);
+	/** Offers look only at the ends of the logs. */
+	var LAST_ENTRIES = 9;
+	/** The moment after the last move. */
+	function endOf$1(text, base) {
+		const session = openAfter(text, base);
+		try {
+			const scenario = session.scenario();
+			session.seek(scenario.endUs);
+			return {
+				scenario,
+				frame: session.frame(0, LAST_ENTRIES)
+			};
+		} finally {
+			session.free();
+		}
+	}
+	/** None of these steps stops the run if it fails. `clients` is a number of clients that certainly exist. */
+	function stepsOf$1(move, frameOf, clients = 0) {
+		if (move[0] === "run" || move[0] === "runWithoutElections") return [lineOf$2(move)];
+		return [...preparationOf(move, clients, frameOf), lineOf$2(move)].map((line) => `try ${line}`);
+	}
+	/** `text` has a fork, as from `Session.forkedText`. Throws a refusal. */
+	function withTypedMoves(text, moves, base) {
+		const scenario = parseScenario(text);
+		const steps = scenario.steps.filter(({ kind }) => kind !== "end").map((step) => step.text);
+		const frameOf = () => endOf$1(editScenario(text, { steps }), base).frame;
+		for (const move of moves) steps.push(`move ${move.join(" ")}`, ...stepsOf$1(move, frameOf, scenario.clients));
+		return editScenario(text, { steps });
+	}
+	/** Enough for a split vote or two, and for the winner to repair the logs. */
+	var TIMEOUTS_TO_RUN = 5;
+	function letItRun(settings, servers) {
+		let longestUs = 0;
+		for (let n = 1; n <= servers; n++) longestUs = Math.max(longestUs, settingValue(settings, "election-timeout", serverName(n)).maxUs);
+		return ["run", valueText$1("time", TIMEOUTS_TO_RUN * longestUs)];
+	}
+	// www/stage/moves/offers/offers.ts
 	init_scenario();
 	init_format();
 	init_operation();
@@ -3434,10 +3432,16 @@ isOn: optional("figure", FLAG) },
 			reader
 		};
 	}
-	// www/puzzles/offers.ts
+	// www/stage/moves/typed/menu.ts
+	var isQuestion;
+	var init_menu = __esmMin((() => {
+		isQuestion = (pick) => "question" in pick;
+	}));
+	// www/features/puzzles/offers.ts
 	init_quorum();
-	init_kinds();
 	init_chooser();
+	init_kinds();
+	init_menu();
 	var made = (...move) => move;
 	function one$1(question, candidates, follow, subject) {
 		if (candidates.length === 0) return null;
@@ -3636,7 +3640,7 @@ isOn: optional("figure", FLAG) },
 		for (const id of pick.candidates) sets = sets.flatMap((set) => [set, [...set, id]]);
 		return sets.flatMap((set) => pick.movesFor?.(set) ?? []);
 	}
-	// www/puzzles/played-steps.ts
+	// www/features/puzzles/played-steps.ts
 	init_quorum();
 	init_kinds();
 	var FAULT_OF_SEVERAL = /^(crash|power-off|wipe|restart|pause|freeze|resume)((?: S\d+)+)$/;
@@ -3694,7 +3698,7 @@ isOn: optional("figure", FLAG) },
 		const wanted = normalForm(step, frame);
 		return movesOf$1(pick).find((move) => normalForm(lineOf$2(move), frame) === wanted);
 	}
-	// www/puzzles/goal-conditions.ts
+	// www/features/puzzles/goal-conditions.ts
 	init_engine$1();
 	init_refusal();
 	init_format();
@@ -3956,7 +3960,7 @@ isOn: optional("figure", FLAG) },
 		/** The kinds of messages, in the order in which the engine numbers them. */
 		KINDS = Object.keys(MESSAGES);
 	}));
-	// www/puzzles/goal-words.ts
+	// www/features/puzzles/goal-words.ts
 	init_engine();
 	init_kinds();
 	/** The first row that matches counts. */
@@ -4170,7 +4174,7 @@ isOn: optional("figure", FLAG) },
 	function anyOf([first = "", ...others]) {
 		return others.length === 0 ? printed$1(first) : ["# or #", [printed$1(first), anyOf(others)]];
 	}
-	// www/puzzles/goal.ts
+	// www/features/puzzles/goal.ts
 	init_refusal();
 	init_kinds();
 	/** A longer list would push the moves off the screen. */
@@ -4226,7 +4230,7 @@ isOn: optional("figure", FLAG) },
 			return isServer && words[0] !== "setting" ? serverIn$1(cluster, word) : word;
 		});
 	}
-	// www/puzzles/puzzle.ts
+	// www/features/puzzles/puzzle.ts
 	init_engine$1();
 	init_refusal();
 	init_scenario();
@@ -4326,47 +4330,47 @@ isOn: optional("figure", FLAG) },
 		const digits = hashOf(text).toString(16).toUpperCase().padStart(8, "0");
 		return `${digits.slice(0, 4)}-${digits.slice(4)}`;
 	}
-	// www/puzzles/catalog.ts
+	// www/features/puzzles/catalog.ts
 	var FILES = /* #__PURE__ */ Object.assign({
-		"../../puzzles/acknowledged-write.md": acknowledged_write_default,
-		"../../puzzles/applied-and-lost.md": applied_and_lost_default,
-		"../../puzzles/applied-twice.md": applied_twice_default,
-		"../../puzzles/careless-voters.md": careless_voters_default,
-		"../../puzzles/counted-copies.md": counted_copies_default,
-		"../../puzzles/disruption.md": disruption_default,
-		"../../puzzles/exam-logs.md": exam_logs_default,
-		"../../puzzles/figure-8.md": figure_8_default,
-		"../../puzzles/forgotten-vote.md": forgotten_vote_default,
-		"../../puzzles/fresh-leader.md": fresh_leader_default,
-		"../../puzzles/ghost.md": ghost_default,
-		"../../puzzles/hasty-changes.md": hasty_changes_default,
-		"../../puzzles/late-message.md": late_message_default,
-		"../../puzzles/longest-log.md": longest_log_default,
-		"../../puzzles/lost-write.md": lost_write_default,
-		"../../puzzles/lying-disk.md": lying_disk_default,
-		"../../puzzles/mixed-log.md": mixed_log_default,
-		"../../puzzles/new-leader.md": new_leader_default,
-		"../../puzzles/no-sessions.md": no_sessions_default,
-		"../../puzzles/old-leader.md": old_leader_default,
-		"../../puzzles/one-crash.md": one_crash_default,
-		"../../puzzles/one-disk.md": one_disk_default,
-		"../../puzzles/one-restart.md": one_restart_default,
-		"../../puzzles/quiet-election.md": quiet_election_default,
-		"../../puzzles/safe-write.md": safe_write_default,
-		"../../puzzles/same-term.md": same_term_default,
-		"../../puzzles/sleeping-leader.md": sleeping_leader_default,
-		"../../puzzles/small-side.md": small_side_default,
-		"../../puzzles/split-vote.md": split_vote_default,
-		"../../puzzles/there-and-back.md": there_and_back_default,
-		"../../puzzles/three-copies.md": three_copies_default,
-		"../../puzzles/three-leaders.md": three_leaders_default,
-		"../../puzzles/two-of-five.md": two_of_five_default,
-		"../../puzzles/unchecked-log.md": unchecked_log_default,
-		"../../puzzles/unconfirmed-read.md": unconfirmed_read_default
+		"../../../puzzles/acknowledged-write.md": acknowledged_write_default,
+		"../../../puzzles/applied-and-lost.md": applied_and_lost_default,
+		"../../../puzzles/applied-twice.md": applied_twice_default,
+		"../../../puzzles/careless-voters.md": careless_voters_default,
+		"../../../puzzles/counted-copies.md": counted_copies_default,
+		"../../../puzzles/disruption.md": disruption_default,
+		"../../../puzzles/exam-logs.md": exam_logs_default,
+		"../../../puzzles/figure-8.md": figure_8_default,
+		"../../../puzzles/forgotten-vote.md": forgotten_vote_default,
+		"../../../puzzles/fresh-leader.md": fresh_leader_default,
+		"../../../puzzles/ghost.md": ghost_default,
+		"../../../puzzles/hasty-changes.md": hasty_changes_default,
+		"../../../puzzles/late-message.md": late_message_default,
+		"../../../puzzles/longest-log.md": longest_log_default,
+		"../../../puzzles/lost-write.md": lost_write_default,
+		"../../../puzzles/lying-disk.md": lying_disk_default,
+		"../../../puzzles/mixed-log.md": mixed_log_default,
+		"../../../puzzles/new-leader.md": new_leader_default,
+		"../../../puzzles/no-sessions.md": no_sessions_default,
+		"../../../puzzles/old-leader.md": old_leader_default,
+		"../../../puzzles/one-crash.md": one_crash_default,
+		"../../../puzzles/one-disk.md": one_disk_default,
+		"../../../puzzles/one-restart.md": one_restart_default,
+		"../../../puzzles/quiet-election.md": quiet_election_default,
+		"../../../puzzles/safe-write.md": safe_write_default,
+		"../../../puzzles/same-term.md": same_term_default,
+		"../../../puzzles/sleeping-leader.md": sleeping_leader_default,
+		"../../../puzzles/small-side.md": small_side_default,
+		"../../../puzzles/split-vote.md": split_vote_default,
+		"../../../puzzles/there-and-back.md": there_and_back_default,
+		"../../../puzzles/three-copies.md": three_copies_default,
+		"../../../puzzles/three-leaders.md": three_leaders_default,
+		"../../../puzzles/two-of-five.md": two_of_five_default,
+		"../../../puzzles/unchecked-log.md": unchecked_log_default,
+		"../../../puzzles/unconfirmed-read.md": unconfirmed_read_default
 	});
 	var FILE = /^---\n(?<header>.*?)\n---\n+# (?<title>[^\n]+)\n+```raft\n(?<text>.*?\n)```\s*$/s;
 	function parseFile(name, placing) {
-		const file = FILES[`../../puzzles/${name}.md`]?.replaceAll("\r", "") ?? "";
+		const file = FILES[`../../../puzzles/${name}.md`]?.replaceAll("\r", "") ?? "";
 		const { header = "", title, text } = FILE.exec(file)?.groups ?? {};
 		const field = (key) => new RegExp(`^${key}: (.+)$`, "m").exec(header)?.[1] ?? null;
 		const answer = field("answer");
@@ -4413,6 +4417,153 @@ isOn: optional("figure", FLAG) },
 		if (!puzzle || errors.length > 0) throw new Error(`puzzles/${name}.md: ${errors.map(puzzleErrorText).join(" ")}`);
 		return puzzle;
 	}
+	// \0virtual:topics/evening
+	var evening_default = [
+		{
+			"slug": "log",
+			"title": "The replicated log",
+			"items": [{
+				"kind": "lesson",
+				"name": "01-consensus",
+				"minutes": 7
+			}, {
+				"kind": "puzzle",
+				"name": "three-copies",
+				"minutes": 3
+			}]
+		},
+		{
+			"slug": "elections",
+			"title": "Elections",
+			"items": [
+				{
+					"kind": "lesson",
+					"name": "02-elections",
+					"minutes": 6
+				},
+				{
+					"kind": "puzzle",
+					"name": "quiet-election",
+					"minutes": 3
+				},
+				{
+					"kind": "puzzle",
+					"name": "same-term",
+					"minutes": 3
+				}
+			]
+		},
+		{
+			"slug": "partitions",
+			"title": "Partitions",
+			"items": [
+				{
+					"kind": "lesson",
+					"name": "07-partitions",
+					"minutes": 6
+				},
+				{
+					"kind": "puzzle",
+					"name": "three-leaders",
+					"minutes": 3
+				},
+				{
+					"kind": "puzzle",
+					"name": "lost-write",
+					"minutes": 3
+				}
+			]
+		},
+		{
+			"slug": "voting-rule",
+			"title": "Who may be elected",
+			"items": [
+				{
+					"kind": "lesson",
+					"name": "09-quorums",
+					"minutes": 5
+				},
+				{
+					"kind": "puzzle",
+					"name": "new-leader",
+					"minutes": 3
+				},
+				{
+					"kind": "puzzle",
+					"name": "acknowledged-write",
+					"minutes": 3
+				},
+				{
+					"kind": "puzzle",
+					"name": "longest-log",
+					"minutes": 3
+				}
+			]
+		},
+		{
+			"slug": "clients",
+			"title": "Clients and retries",
+			"items": [
+				{
+					"kind": "lesson",
+					"name": "08-clients",
+					"minutes": 7
+				},
+				{
+					"kind": "puzzle",
+					"name": "late-message",
+					"minutes": 3
+				},
+				{
+					"kind": "puzzle",
+					"name": "applied-twice",
+					"minutes": 3
+				}
+			]
+		},
+		{
+			"slug": "reads",
+			"title": "Reads and leases",
+			"items": [
+				{
+					"kind": "lesson",
+					"name": "11-reading",
+					"minutes": 5
+				},
+				{
+					"kind": "puzzle",
+					"name": "old-leader",
+					"minutes": 3
+				},
+				{
+					"kind": "puzzle",
+					"name": "fresh-leader",
+					"minutes": 3
+				}
+			]
+		},
+		{
+			"slug": "figure-8",
+			"title": "Figure 8",
+			"items": [
+				{
+					"kind": "lesson",
+					"name": "06-figure-8",
+					"minutes": 6
+				},
+				{
+					"kind": "puzzle",
+					"name": "figure-8",
+					"minutes": 3
+				},
+				{
+					"kind": "puzzle",
+					"name": "ghost",
+					"minutes": 3
+				}
+			]
+		}
+	];
 	// \0virtual:topics/rules
 	var rules_default = [
 		{
@@ -4527,7 +4678,7 @@ isOn: optional("figure", FLAG) },
 			]
 		}
 	];
-	// www/puzzles/claims.ts
+	// www/features/puzzles/claims.ts
 	init_engine$1();
 	init_scenario();
 	var CHOICES = 4;
@@ -4596,14 +4747,15 @@ isOn: optional("figure", FLAG) },
 		"stale-append",
 		"truncate-on-conflict"
 	];
-	/** *Raft in one evening* teaches this rule last, and none of its impossible puzzles needs it. */
-	var TAUGHT_LAST = "own-term-commit";
+	/** The evening offers these only as the right answer, because most of its puzzles come before they are taught. */
+	var rulesOfLastChapter = () => rules_default.find(({ slug }) => slug === evening_default.at(-1)?.slug)?.items ?? [];
 	/** The choice follows from the allowed moves, so it looks the same whether or not the puzzle is impossible. */
 	function ruleChoices({ allowed, position, impossible, fields }, isOnEvening = false) {
 		if (impossible === null && fields.solve === null) return allRules();
 		const off = timedSettings(parseScenario(position)).flatMap(({ setting: { name, scope, value } }) => name === "rule" && value === "off" ? scope : []);
 		const topical = TOPICS$1.flatMap(([kind, ...rules]) => allowed.some((one) => one.kind === kind) ? rules : []);
-		const chosen = [.../* @__PURE__ */ new Set([...topical, ...GENERAL])].filter((rule) => !off.includes(rule) && !(isOnEvening && rule === TAUGHT_LAST)).slice(0, CHOICES);
+		const untaught = isOnEvening ? rulesOfLastChapter() : [];
+		const chosen = [.../* @__PURE__ */ new Set([...topical, ...GENERAL])].filter((rule) => !off.includes(rule) && !untaught.includes(rule)).slice(0, CHOICES);
 		if (impossible && !chosen.includes(impossible)) chosen.splice(-1, 1, impossible);
 		return namedRules(chosen);
 	}
@@ -4624,7 +4776,7 @@ isOn: optional("figure", FLAG) },
 		if (impossible !== null) return rule === impossible ? "right" : "otherRule";
 		return fields.solve === null ? "unknown" : "possible";
 	}
-	// www/lessons/since.ts
+	// www/run/conditions/since.ts
 	var Since = class {
 		/** The names of the events, each also with its server: `Truncated`, `Truncated S5`. */
 		names = /* @__PURE__ */ new Set();
@@ -4741,7 +4893,7 @@ isOn: optional("figure", FLAG) },
 			from: packet.type === "Response" || packet.type === "Forwarded" ? nameOf$2(packet.from) : `C${packet.from}`
 		};
 	}
-	// www/puzzles/goal-watch.ts
+	// www/features/puzzles/goal-watch.ts
 	/** The offers and the conditions need no entries, but the search tells its states apart by them. */
 	var SHOWN_ENTRIES = 64;
 	/** Most of a run consists of these events, and they change no server's state by themselves. */
@@ -4804,7 +4956,7 @@ isOn: optional("figure", FLAG) },
 			return [];
 		}
 	};
-	// www/puzzles/judge.ts
+	// www/features/puzzles/judge.ts
 	init_kinds();
 	/** Keep one judge for a puzzle. It remembers the steps that it has seen, so a new move costs one frame, and *Undo* nothing. */
 	var PuzzleJudge = class {
@@ -4990,14 +5142,14 @@ isOn: optional("figure", FLAG) },
 		steps: scenario.steps.slice(0, place + 1),
 		script: scenario.script.filter((command) => command.atUs <= atUs)
 	});
-	// www/scenario/edit-steps.ts
+	// www/run/scenario/edit-steps.ts
 	/** The changes that remove these commands. Steps also lose their expectations, which were meant for the original. */
 	function withoutCommands({ script, steps }, isRemoved) {
 		if (steps.length === 0) return { script: script.filter(({ command }) => !isRemoved(command)) };
 		const times = new Set(script.filter(({ command }) => isRemoved(command)).map(({ atUs }) => atUs));
 		return { steps: steps.filter(({ kind, result }) => kind === "start" || kind !== "expect" && !(result && times.has(result.fromUs))).map(({ text }) => text) };
 	}
-	// www/scenario/with-settings.ts
+	// www/run/scenario/with-settings.ts
 	/**
 	* The changes that give a scenario these settings from its start. A rule that is switched on stays on. What the author expected was expected
 	* without them, so it goes.
@@ -5010,7 +5162,7 @@ isOn: optional("figure", FLAG) },
 			expects: []
 		};
 	}
-	// www/puzzles/solution.ts
+	// www/features/puzzles/solution.ts
 	init_engine$1();
 	init_refusal();
 	init_phrase();
@@ -5073,7 +5225,7 @@ isOn: optional("figure", FLAG) },
 			point: null
 		}, text).puzzle;
 	}
-	// www/puzzles/answer.ts
+	// www/features/puzzles/answer.ts
 	init_engine$1();
 	var notRight = (sentence) => ({
 		isRight: false,
@@ -5623,7 +5775,7 @@ isOn: optional("figure", FLAG) },
 	var last = (array) => {
 		return array[array.length - 1];
 	};
-	// www/puzzles/event-names.ts
+	// www/features/puzzles/event-names.ts
 	/** Compiles only if the list has every name. */
 	var allNames = (names) => names;
 	var EVENT_NAMES = allNames([
@@ -6042,7 +6194,7 @@ isOn: optional("figure", FLAG) },
 	function diffArrays(oldArr, newArr, options) {
 		return arrayDiff.diff(oldArr, newArr, options);
 	}
-	// www/puzzles/nearest-step.ts
+	// www/features/puzzles/nearest-step.ts
 	init_kinds();
 	/** Each candidate costs a run of the whole solution. */
 	var MOST_TRIED$1 = 8;
@@ -6093,7 +6245,7 @@ isOn: optional("figure", FLAG) },
 		if (offer && kind !== "wait" && (mode === void 0 || mode === offer.value)) return "";
 		return `To allow this ${offer ? "one instead" : "kind of move"}, write “${value ? `${kind} ${value}` : kind}” in “allow”.`;
 	}
-	// www/puzzles/search.ts
+	// www/features/puzzles/search.ts
 	init_engine$1();
 	init_settings$1();
 	/** Times and serial numbers. Two states that differ only in these have the same future, unless a timer can run out. */
@@ -6202,7 +6354,7 @@ isOn: optional("figure", FLAG) },
 			refused
 		};
 	}
-	// www/puzzles/mistakes.ts
+	// www/features/puzzles/mistakes.ts
 	init_engine$1();
 	init_kinds();
 	/** Each is on the line of its field, or on that of the goal if the field is missing. `text` must be a valid scenario. */
@@ -6320,9 +6472,9 @@ isOn: optional("figure", FLAG) },
 			return thrown.message;
 		}
 	}
-	// www/scenario/link-escapes.ts
+	// www/run/scenario/link-escapes.ts
 	var unescaped = (value) => value.replaceAll("+", " ").replace(/\.x([\da-f]{2,4})x/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
-	// www/export/headless/check-puzzle.ts
+	// www/embed/headless/check-puzzle.ts
 	init_scene();
 	init_engine$1();
 	/** Returns the JSON of `PuzzleCheck` in raft-cli/src/picture/script.rs. */
@@ -6353,7 +6505,12 @@ isOn: optional("figure", FLAG) },
 		if (puzzle?.impossible) return "a short search has found no solution, which does not prove that the puzzle is impossible";
 		return puzzle?.fields.solve === null ? "the puzzle has no solution to check: add one with “solve”" : null;
 	}
-	// www/explain/caption.ts
+	// www/base/engine/cluster-state.ts
+	/** The state at the playhead, without log entries and without the messages in flight. */
+	var clusterState = (session) => session.frame(1, 0, true);
+	/** The same with those messages. */
+	var stateWithMessages = (session) => session.frame(1, 0);
+	// www/run/explain/caption.ts
 	function resultCaption(phrases, vocabulary = {}) {
 		return {
 			text: plainText(rendered(phrases.clauses, vocabulary, phrases.isFragment)),
@@ -6382,7 +6539,7 @@ isOn: optional("figure", FLAG) },
 		/** What a result is about, in the order in which it says so. */
 		valuesIn = ({ phrases }) => phrases ? [...phrases.clauses, ...phrases.asides].flatMap(valuesOf) : [];
 	}));
-	// www/explain/say-lines.ts
+	// www/run/explain/say-lines.ts
 	/** In the order of time. */
 	function sayLines(scenario) {
 		let lines = known$4.get(scenario);
@@ -6422,7 +6579,7 @@ isOn: optional("figure", FLAG) },
 		isFalseCaption = ({ contradiction }) => contradiction.length > 0;
 		sayLineAt = (scenario, atUs) => sayLines(scenario).findLast((line) => line.atUs <= atUs);
 	}));
-	// www/scenario/annotations.ts
+	// www/run/scenario/annotations.ts
 	init_scenario();
 	init_say_lines();
 	/** In the order of time. A note that ends as it begins is left out. */
@@ -6779,9 +6936,9 @@ isOn: optional("figure", FLAG) },
 	var nameOf$1, vocabularyOf, withNames, translated, labelOf$1, INTRODUCED, editableName;
 	var init_appearance = __esmMin((() => {
 		init_lit_html();
+		init_phrase();
 		init_caption();
 		init_operation();
-		init_phrase();
 		init_spotlight$1();
 		nameOf$1 = ({ appearance, names }, id) => (appearance?.names ?? names)?.get(id) ?? id;
 		vocabularyOf = ({ appearance, names, translations }) => ({
@@ -7500,8 +7657,8 @@ isOn: optional("figure", FLAG) },
 	// www/diagrams/large-clusters.ts
 	MOST_STATES, alikeOf, shownName, spokenName, drawnCount, namesOrCount, summarize, summarizeBySide, lastSummaries, summaryOf, namesInFocus, subjectsOf$2, choose, stateOf, FAR_BEHIND, numberOf$2, groupBy, placesOf;
 	var init_large_clusters = __esmMin((() => {
-		init_engine();
 		init_t();
+		init_engine();
 		init_sites();
 		/** With more states than this, servers are told apart only by their side and by whether they run. */
 		MOST_STATES = 3;
@@ -8028,7 +8185,7 @@ isOn: optional("figure", FLAG) },
 		/** The font size of a term that has the cell to itself. */
 		termSize = (term, { cell, fontSize }) => Math.floor(clamp$1(Math.min(.58 * cell.height, .6 * cell.width / textWidth(String(term), 1, true)), fontSize, fontSize + 3));
 	}));
-	// www/explain/server-down.ts
+	// www/run/explain/server-down.ts
 	/** Why a server is down. */
 	function downReason({ unpowered, removed }) {
 		if (unpowered) return "no power";
@@ -8140,8 +8297,8 @@ isOn: optional("figure", FLAG) },
 	var countsLayer;
 	var init_copies = __esmMin((() => {
 		init_lit_html();
-		init_quorum();
 		init_t();
+		init_quorum();
 		init_appearance();
 		init_text_size();
 		init_types();
@@ -8195,7 +8352,7 @@ isOn: optional("figure", FLAG) },
 			}
 		});
 	}));
-	// www/explain/two-phase-names.ts
+	// www/run/explain/two-phase-names.ts
 	/** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
 	function twoPhaseState({ coordinates, prepared, ballots }, { atUs, servers }, say = filledIn) {
 		if (coordinates) {
@@ -8524,10 +8681,10 @@ isOn: optional("figure", FLAG) },
 	var init_entries = __esmMin((() => {
 		init_lit_html();
 		init_guard();
+		init_t();
+		init_engine();
 		init_operation();
 		init_two_phase_names();
-		init_engine();
-		init_t();
 		init_appearance();
 		init_geometry();
 		init_repeat();
@@ -9190,9 +9347,9 @@ isOn: optional("figure", FLAG) },
 	}
 	// www/diagrams/logs/stage-logs.ts
 	init_lit_html();
+	init_t();
 	init_quorum();
 	init_partition();
-	init_t();
 	init_appearance();
 	init_zones();
 	init_geometry();
@@ -10158,8 +10315,8 @@ isOn: optional("figure", FLAG) },
 	};
 	// www/diagrams/cluster/message.ts
 	init_lit_html();
-	init_engine();
 	init_t();
+	init_engine();
 	init_appearance();
 	init_geometry();
 	init_keep_clear();
@@ -10292,7 +10449,7 @@ isOn: optional("figure", FLAG) },
       <text class="caption start" x=${round$1(at + halfWidth(item.shape) + 2)} y=${y}>${item.text}</text>`;
 		})}</g>`;
 	};
-	// www/explain/operation-result.ts
+	// www/run/explain/operation-result.ts
 	var operationResult, shortened$1;
 	var init_operation_result = __esmMin((() => {
 		init_operation();
@@ -10476,9 +10633,9 @@ isOn: optional("figure", FLAG) },
 	var PADDING$5, ONE_LINE, nameWidth, USUAL_NAME_WIDTH, extraForNames, isLost$2, widthOf$1;
 	var init_client = __esmMin((() => {
 		init_lit_html();
+		init_t();
 		init_operation();
 		init_operation_result();
-		init_t();
 		init_appearance();
 		init_geometry();
 		init_selectable();
@@ -10496,7 +10653,7 @@ isOn: optional("figure", FLAG) },
 		isLost$2 = ({ op }, { spotlight }) => spotlight?.lostWrites?.some((write) => write.op === op) ?? false;
 		widthOf$1 = (client, [first = "", second = ""], room, ui) => Math.floor(clamp$1(Math.max(nameWidth(client, ui) + textWidth(first), textWidth(second)) + PADDING$5 + 6, 60, room.width));
 	}));
-	// www/export/headless/lazy.ts
+	// www/embed/headless/lazy.ts
 	var Lazy;
 	var init_lazy = __esmMin((() => {
 		Lazy = class {
@@ -10528,9 +10685,9 @@ isOn: optional("figure", FLAG) },
 	var giving, effectOf, moveTo$1, isWithinRing, partitionCommand, splitByLoop, drawGesture;
 	var init_gesture_effects = __esmMin((() => {
 		init_lit_html();
+		init_t();
 		init_commands();
 		init_partition();
-		init_t();
 		init_geometry();
 		init_large_clusters();
 		init_selectable();
@@ -10900,8 +11057,8 @@ isOn: optional("figure", FLAG) },
 	var LINE$4, lineAt, headingBoxes, islands;
 	var init_islands = __esmMin((() => {
 		init_lit_html();
-		init_quorum();
 		init_t();
+		init_quorum();
 		init_appearance();
 		init_geometry();
 		init_keep_clear();
@@ -11006,9 +11163,9 @@ isOn: optional("figure", FLAG) },
 	// www/diagrams/cluster/marks.ts
 	init_islands();
 	init_lit_html();
+	init_t();
 	init_quorum();
 	init_commands();
-	init_t();
 	init_geometry();
 	init_keep_clear();
 	init_selectable();
@@ -11069,7 +11226,7 @@ isOn: optional("figure", FLAG) },
     <rect class="focus" width="52" height="24" rx="8" /><rect class="body" x="2" y="2" width="48" height="20" rx="6" /><text x="26" y="16">${t$3("Heal")}</text>
   </g>`;
 	};
-	// www/explain/server-health.ts
+	// www/run/explain/server-health.ts
 	/** The fault of a server's disk, if it has one. */
 	function diskFault(server, frame) {
 		const { id, stalled, torn } = server;
@@ -11277,11 +11434,11 @@ isOn: optional("figure", FLAG) },
 	var SMALLEST_WITH_VALUE, hasValueInside, valueAt, hasNameBelow, nameLine, signLine, showsVotes, textBelow, roleOf, detailOf, voteText, votesText;
 	var init_server_labels = __esmMin((() => {
 		init_lit_html();
+		init_t();
 		init_operation();
 		init_quorum();
 		init_server_health();
 		init_two_phase_names();
-		init_t();
 		init_appearance();
 		init_geometry();
 		init_large_clusters();
@@ -11713,8 +11870,8 @@ isOn: optional("figure", FLAG) },
 	};
 	// www/diagrams/cluster/badges.ts
 	init_lit_html();
-	init_server_health();
 	init_t();
+	init_server_health();
 	init_appearance();
 	init_selectable();
 	function badges(server, frame, layout, ui) {
@@ -11759,9 +11916,9 @@ isOn: optional("figure", FLAG) },
 	init_lit_html();
 	init_guard();
 	init_settings$1();
+	init_t();
 	init_quorum();
 	init_server_health();
-	init_t();
 	init_appearance();
 	init_geometry();
 	init_large_clusters();
@@ -13595,84 +13752,7 @@ isOn: optional("figure", FLAG) },
 		for (const [x1, y1, x2, y2] of piecesAround(ends, texts)) d += `M${round$1(x1)} ${round$1(y1)}L${round$1(x2)} ${round$1(y2)}`;
 		return d;
 	}
-	// www/engine/cluster-state.ts
-	/** The state at the playhead, without log entries and without the messages in flight. */
-	var clusterState = (session) => session.frame(1, 0, true);
-	/** The same with those messages. */
-	var stateWithMessages = (session) => session.frame(1, 0);
-	// www/explain/violation-highlight.ts
-	function placeOf$1({ seq, atUs, event }) {
-		return {
-			seq,
-			atUs,
-			name: actorOf(event)
-		};
-	}
-	/** The server or client where an event happened. For a message, its sender. */
-	function actorOf(event) {
-		if ("server" in event) return serverName(event.server);
-		if ("client" in event) return clientName(event.client);
-		if (event.type !== "Sent") return null;
-		const { packet } = event;
-		if ("message" in packet) return serverName(packet.message.from);
-		return packet.type === "Request" || packet.type === "Query" ? clientName(packet.from) : serverName(packet.from);
-	}
-	var highlightOf$1;
-	var init_violation_highlight = __esmMin((() => {
-		init_format();
-		/** The servers, clients, entries, operations and events that are involved in a violation. */
-		highlightOf$1 = ({ names, entries, ops, stale, events }, lookup) => ({
-			names: new Set(names),
-			entries: new Set(entries.map(({ server, index }) => `${server} ${index}`)),
-			ops: new Set(ops),
-			stale,
-			events: new Set(events),
-			places: events.flatMap((seq) => lookup.event(seq) ?? []).map(placeOf$1)
-		});
-	}));
-	// www/explain/violations.ts
-	/** The violation by the event `seq`, as known at the playhead. Without `seq`, the latest violation. `null` if there is none. */
-	function violationAt({ violations, linearizable }, seq) {
-		const all = violations.map(({ property, evidence, seq, atUs }) => ({
-			property,
-			seq,
-			atUs,
-			text: evidence
-		}));
-		if (linearizable.verdict === "no") {
-			const { seq, atUs, text } = linearizable;
-			if (!all.some((other) => other.seq === seq && other.property === "Linearizability")) all.push({
-				seq,
-				atUs,
-				text,
-				property: "Linearizability"
-			});
-		}
-		const wanted = seq ?? Math.max(...all.map((violation) => violation.seq));
-		const [first, ...others] = all.filter((violation) => violation.seq === wanted);
-		if (!first) return null;
-		const { property, ...violation } = first;
-		return {
-			...violation,
-			names: [property, ...others.map((other) => other.property)].map(withSpaces)
-		};
-	}
-	var NO_HIGHLIGHT, withSpaces;
-	var init_violations = __esmMin((() => {
-		NO_HIGHLIGHT = {
-			names: /* @__PURE__ */ new Set(),
-			entries: /* @__PURE__ */ new Set(),
-			ops: /* @__PURE__ */ new Set(),
-			stale: null,
-			events: /* @__PURE__ */ new Set(),
-			places: []
-		};
-		/** `ElectionSafety` as `Election Safety`. */
-		withSpaces = (name) => name.replace(/(?<=[a-z])(?=[A-Z])/g, " ");
-	}));
-	// www/state/figure/outline.ts
-	init_violation_highlight();
-	init_violations();
+	// www/features/figures/state/outline.ts
 	init_show();
 	init_scene();
 	/** Each but the link's includes the gap above it. The link has a line of its own only in a figure without controls. */
@@ -13742,7 +13822,4344 @@ isOn: optional("figure", FLAG) },
 		return width < 560 ? 3 : 2;
 	}
 	var offersWhatIf = (scene) => isFigure(scene) && scene.statedControls !== "none" && !hasInputs(scene) && !scene.hide?.includes("what-if");
-	// www/state/figure/surroundings.ts
+	/** A name for a class or an id. */
+	var hashedName = (content) => `r${hashOf(content).toString(36).padStart(7, "0")}`;
+	/** Undoes a page's inherited styles, and rules such as `path { stroke: blue }`. The document's classes must follow, so that they win. */
+	var RESET = `.\0{direction:ltr;writing-mode:horizontal-tb;font-style:normal;font-variant:normal;font-weight:400;font-stretch:normal;letter-spacing:normal;word-spacing:normal;text-transform:none;text-shadow:none;fill:#000000;stroke:none;stroke-width:1px}.\0 *{direction:inherit;font:inherit;fill:inherit;stroke:inherit}`;
+	/** What precedes an id, or a reference to one. An author's text cannot match, because its quotes are escaped. */
+	var BEFORE_ID = / id="| href="#|="url\(#/g;
+	/** Makes the ids of a document its own. */
+	var scoped = (document) => document.replace(BEFORE_ID, `$&\0-`).replaceAll("\0", hashedName(document));
+	// www/run/scenario/escape-html.ts
+	/** A text as the content of an HTML element, for source that people edit: quotes and arrows stay readable. */
+	var escapeContent = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+	/** A text as the content of an HTML or XML element, or of an attribute in double quotes. */
+	var escapeHtml = (text) => escapeContent(text).replaceAll(">", "&gt;").replaceAll("\"", "&quot;");
+	// www/features/figures/export/svg.ts
+	init_text_direction();
+	/** The classes of invisible elements that only serve the pointer and the keyboard. */
+	var INPUT_ONLY = [
+		"hit",
+		"ground",
+		"timer-hit",
+		"timer-grip",
+		"axis-hit",
+		"zoom",
+		"follow",
+		"heal"
+	];
+	var INPUT_ATTRIBUTES = /^(tabindex|role|aria-(pressed|checked|hidden))$/;
+	/** Attributes that are dropped if the document has classes of its own. */
+	var PAGE_ATTRIBUTES = /^(tabindex|role|aria-.*|class|style|data-name)$/;
+	/** Elements in which white space matters. */
+	var TEXT_ELEMENTS = /* @__PURE__ */ new Set([
+		"text",
+		"title",
+		"tspan"
+	]);
+	/** An element and its descendants, one element per line, without elements of the classes in `excluded`. */
+	function svgLines(element, classNames, excluded = []) {
+		const lines = [];
+		write(element, 0, lines, {
+			classNames,
+			excluded: /* @__PURE__ */ new Set([...INPUT_ONLY, ...excluded])
+		});
+		return lines;
+	}
+	function write(element, depth, lines, options) {
+		if ((element.getAttribute("class")?.split(" ") ?? []).some((name) => options.excluded.has(name)) || isEmpty$1(element)) return;
+		const className = options.classNames?.classOf(element);
+		if (className === null) return;
+		const name = element.localName;
+		const start = `${" ".repeat(depth)}<${name}${attributes(element, className, options)}`;
+		if (TEXT_ELEMENTS.has(name)) lines.push(`${start}>${contentOf$2(element, options)}</${name}>`);
+		else if (element.firstElementChild === null) lines.push(`${start}/>`);
+		else {
+			const before = lines.push(`${start}>`);
+			for (const child of element.children) write(child, depth + 1, lines, options);
+			if (lines.length === before) lines.pop();
+			else lines.push(`${" ".repeat(depth)}</${name}>`);
+		}
+	}
+	function contentOf$2(element, options) {
+		const text = (element.textContent ?? "").trim();
+		const content = element.firstElementChild?.localName === "tspan" ? spans(element, options) : escapeXml(text);
+		return element.localName === "text" && beginsRightToLeft(text) ? `\u202b${content}\u202c` : content;
+	}
+	/** The content of a text that consists of spans. Only those with a class stay elements. */
+	function spans(text, { classNames }) {
+		let content = "";
+		for (const span of text.children) {
+			const words = escapeXml(span.textContent ?? "");
+			const className = span.getAttribute("class") && (classNames?.classOf(span) ?? span.getAttribute("class"));
+			content += className ? `<tspan${styleAttributes(className, classNames)}>${words}</tspan>` : words;
+		}
+		return content;
+	}
+	/** Whether an element draws nothing: a path without data or a text without content. */
+	var isEmpty$1 = (element) => element.getAttribute("d") === "" || TEXT_ELEMENTS.has(element.localName) && element.textContent?.trim() === "";
+	function styleAttributes(className, classNames) {
+		let all = ` class="${className}"`;
+		for (const [name, value] of classNames?.attributesOf?.(className) ?? []) all += ` ${name}="${value}"`;
+		return all;
+	}
+	function attributes(element, className, { classNames }) {
+		let all = className ? styleAttributes(className, classNames) : "";
+		const ofClass = classNames?.attributesOf?.(className ?? "");
+		for (const name of element.getAttributeNames()) {
+			if (ofClass?.has(name)) continue;
+			const value = element.getAttribute(name)?.trim().replace(/\s+/g, " ") ?? "";
+			if (!(className === void 0 ? INPUT_ATTRIBUTES : PAGE_ATTRIBUTES).test(name)) all += ` ${name}="${escapeXml(value)}"`;
+		}
+		return all;
+	}
+	var INVALID_CHARACTERS = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+	var escapeXml = (text) => escapeHtml(text.replace(INVALID_CHARACTERS, "�"));
+	// www/features/figures/export/renderer.ts
+	init_lit_html();
+	init_text_size();
+	/** The properties that an exported class may set, with their initial values. */
+	var PAINT_PROPERTIES = {
+		fill: "#000000",
+		"fill-opacity": "1",
+		"fill-rule": "nonzero",
+		stroke: "none",
+		"stroke-opacity": "1",
+		"stroke-width": "1px",
+		"stroke-dasharray": "none",
+		"stroke-linecap": "butt",
+		"stroke-linejoin": "miter",
+		"paint-order": "normal",
+		"vector-effect": "none"
+	};
+	var TEXT_PROPERTIES = {
+		"font-family": "",
+		"font-size": "",
+		"font-style": "normal",
+		"font-weight": "400",
+		"text-anchor": "start"
+	};
+	var CONTAINERS = /* @__PURE__ */ new Set([
+		"svg",
+		"g",
+		"defs",
+		"clipPath",
+		"pattern",
+		"title",
+		"desc"
+	]);
+	/** Attributes that set an element's look if its class does not. */
+	var LOOK_ATTRIBUTES = [
+		"font-size",
+		"opacity",
+		"fill",
+		"stroke"
+	];
+	/** Nobody can zoom into a file. */
+	var ZOOM_HINT$1 = "zoom-hint";
+	var NOTICE = {
+		size: 14,
+		leading: 22,
+		margin: 12
+	};
+	var TRANSPARENT = /^(none|rgba\(.*, 0\))$/;
+	var noticeLines = (text, width) => wrapped(text, width - 2 * NOTICE.margin, NOTICE.size);
+	/** What the line about disabled rules adds to the height of a picture. */
+	var noticeHeight = (text, width) => noticeLines(text, width).length * NOTICE.leading;
+	/** Turns diagrams into documents. From the computed styles it creates a few classes with plain values. */
+	var PictureRenderer = class {
+		#canvas;
+		#theme;
+		/**
+		* The class of each kind of element, `null` if it is invisible. Elements with the same names and the same ancestors
+		* look the same.
+		*/
+		#classByKey = /* @__PURE__ */ new Map();
+		#classByRule = /* @__PURE__ */ new Map();
+		#attributesByClass = /* @__PURE__ */ new Map();
+		#rules = "";
+		#darkRules = "";
+		#keys = /* @__PURE__ */ new WeakMap();
+		constructor(theme, canvas) {
+			this.#theme = theme;
+			this.#canvas = canvas;
+			canvas.setLight(theme !== "dark");
+		}
+		classOf(element) {
+			return this.#classByKey.get(this.#keys.get(element) ?? "") ?? null;
+		}
+		/** Some programs, such as MuPDF, ignore style sheets. The classes stay, because a page's rules would win over attributes. */
+		attributesOf(className) {
+			return this.#attributesByClass.get(className);
+		}
+		/** Draws a diagram. The result can be read until the next call. */
+		draw(template) {
+			const picture = this.#canvas.draw(template);
+			const newElements = /* @__PURE__ */ new Map();
+			this.#assignKeys(picture, "", newElements);
+			const declarationsOf = (element) => declarations(element, this.#canvas);
+			const light = [...newElements.values()].map(declarationsOf);
+			this.#canvas.setLight(this.#theme !== "both");
+			const dark = this.#theme === "both" ? [...newElements.values()].map(declarationsOf) : light;
+			this.#canvas.setLight(this.#theme !== "dark");
+			[...newElements.keys()].forEach((key, i) => {
+				const [lightStyle, darkStyle] = [light[i], dark[i]];
+				this.#classByKey.set(key, lightStyle == null || darkStyle == null ? null : this.#classFor([lightStyle, darkStyle]));
+			});
+			return picture;
+		}
+		/** Returns a diagram as a document, without elements of the classes in `excluded`. */
+		picture(template, texts, excluded = []) {
+			const drawn = this.draw(template);
+			const [, , width = 0, height = 0] = (drawn.getAttribute("viewBox") ?? `0 0 ${drawn.getAttribute("width")} ${drawn.getAttribute("height")}`).split(" ").map(Number);
+			return this.document({
+				width,
+				height
+			}, texts, svgLines(drawn, this, [...excluded, ZOOM_HINT$1]).slice(1, -1));
+		}
+		/** The rules of all classes created so far. */
+		styleSheet() {
+			return this.#rules + (this.#darkRules && `@media (prefers-color-scheme:dark){${this.#darkRules}}`);
+		}
+		/** Returns a document of these lines, with all classes created so far. */
+		document(size, { title, description, rulesOff = "" }, lines, css = "") {
+			const { width } = size;
+			const notice = noticeLines(rulesOff, width).map((line, i) => b`<text class="export-rules" font-size=${NOTICE.size} x=${NOTICE.margin} y=${size.height + NOTICE.size + i * NOTICE.leading}>${line}</text>`);
+			const height = size.height + noticeHeight(rulesOff, width);
+			const below = svgLines(this.draw(b`<svg class="picture">${notice}</svg>`), this).slice(1, -1);
+			const background = this.draw(b`<svg class="picture"><rect class="paper" /></svg>`).firstElementChild;
+			const backgroundClass = background && this.classOf(background);
+			return scoped(`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" class="\0" role="img" aria-labelledby="\0-title \0-desc">
+ <title id="title">${escapeXml(title)}</title>
+ <desc id="desc">${escapeXml(description)}</desc>
+ <style>${RESET}${this.styleSheet()}${css}</style>
+ <rect${styleAttributes(backgroundClass ?? "", this)} width="100%" height="100%"/>
+${[...lines, ...below].join("\n")}
+</svg>
+`);
+		}
+		/** Assigns each element a key that determines its look, and collects the elements with a new key. */
+		#assignKeys(element, parentKey, newElements) {
+			const own = [...LOOK_ATTRIBUTES, "class"].map((name) => element.getAttribute(name) ?? "").join();
+			const key = `${parentKey}>${element.localName},${own.replace(/\s+/g, " ")}`;
+			this.#keys.set(element, key);
+			if (!this.#classByKey.has(key) && !newElements.has(key)) newElements.set(key, element);
+			for (const child of element.children) this.#assignKeys(child, key, newElements);
+		}
+		#classFor([light, dark]) {
+			if (light === "" && dark === "") return "";
+			const key = `${light}|${dark}`;
+			const existing = this.#classByRule.get(key);
+			if (existing !== void 0) return existing;
+			const name = key.includes("\0") ? `\0-${hashedName(key)}` : hashedName(key);
+			this.#classByRule.set(key, name);
+			this.#rules += `.${name}{${light}}`;
+			if (this.#theme !== "both") this.#attributesByClass.set(name, asAttributes(light));
+			const lightDeclarations = new Set(light.split(";"));
+			const darkOnly = dark.split(";").filter((one) => !lightDeclarations.has(one));
+			if (darkOnly.length > 0) this.#darkRules += `.${name}{${darkOnly.join(";")}}`;
+			return name;
+		}
+	};
+	function asAttributes(rule) {
+		const attributes = /* @__PURE__ */ new Map();
+		for (const [, name = "", value = ""] of rule.matchAll(/([\w-]+):((?:&\w+;|[^;])*)/g)) attributes.set(name, TRANSPARENT.test(value) ? "none" : value.replace(/(\d)px/g, "$1"));
+		if (attributes.delete("paint-order")) attributes.delete("stroke");
+		return attributes;
+	}
+	/** The declarations that make an element look as it does here; `null` if it is invisible. */
+	function declarations(element, canvas) {
+		const style = canvas.styleOf(element);
+		const value = (name) => style.getPropertyValue(name);
+		if (value("display") === "none") return null;
+		const all = [];
+		const add = (name, initial) => {
+			const current = plainValue(value(name));
+			if (current !== initial) all.push(`${name}:${current}`);
+		};
+		if (element.getAttribute("opacity") === null) add("opacity", "1");
+		if (CONTAINERS.has(element.localName)) return all.join(";");
+		if (["fill", "stroke"].every((name) => TRANSPARENT.test(value(name))) || value("visibility") === "hidden" || value("opacity") === "0") return null;
+		const hasLine = !TRANSPARENT.test(value("stroke"));
+		for (const [name, initial] of Object.entries(PAINT_PROPERTIES)) if (hasLine || !/^(stroke-|vector|paint)/.test(name)) add(name, initial);
+		if (element.localName === "text") for (const [name, initial] of Object.entries(TEXT_PROPERTIES)) add(name, initial);
+		if (element.localName === "tspan") add("font-weight", "400");
+		if (value("text-decoration").includes("line-through")) all.push("text-decoration:line-through");
+		return all.join(";");
+	}
+	/** Converts colours to a form that every program understands, removes links to external resources, and escapes the rest. */
+	var plainValue = (value) => escapeXml(value.replace(/"/g, "'")).replace(/color\(srgb ([\d.e-]+) ([\d.e-]+) ([\d.e-]+)\)/g, (_, ...parts) => hex$2(parts.slice(0, 3).map((part) => 255 * Number(part)))).replace(/rgb\((\d+), (\d+), (\d+)\)/g, (_, ...parts) => hex$2(parts.slice(0, 3).map(Number))).replace(/url\((?!'?#)[^)]*\)/g, "none").replace(/url\('?#/g, `$&\0-`);
+	var hex$2 = (parts) => `#${parts.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
+	// www/features/figures/export/caption.ts
+	init_lit_html();
+	init_text_size();
+	init_scene();
+	var FONT_SIZE$8 = 14;
+	var LINE_HEIGHT$3 = 20;
+	var CaptionRenderer = class extends PictureRenderer {
+		#caption;
+		#alt;
+		constructor(theme, canvas, scene) {
+			super(theme, canvas);
+			const { caption, alt } = scene;
+			this.#caption = showsWholeStory(withDefaults(scene)) ? "" : caption ?? "";
+			this.#alt = alt ?? "";
+		}
+		document({ width, height }, texts, lines, css = "") {
+			const described = {
+				...texts,
+				description: this.#alt || texts.description
+			};
+			const caption = wrapped(this.#caption, width - 24, FONT_SIZE$8);
+			if (caption.length === 0) return super.document({
+				width,
+				height
+			}, described, lines, css);
+			const drawn = this.draw(b`<svg class="picture">${caption.map((line, i) => b`<text class="export-caption" font-size=${FONT_SIZE$8} x=${12} y=${height + FONT_SIZE$8 + i * LINE_HEIGHT$3}>${line}</text>`)}</svg>`);
+			const size = {
+				width,
+				height: height + caption.length * LINE_HEIGHT$3 + 12
+			};
+			return super.document(size, described, [...lines, ...svgLines(drawn, this).slice(1, -1)], css);
+		}
+	};
+	// www/diagrams/coloured-text.ts
+	init_lit_html();
+	init_text_direction();
+	/** `text` begins at `offset` of the text that the ranges refer to. */
+	function split(text, ranges, offset) {
+		const pieces = [];
+		let done = 0;
+		for (const { from, to, colour, isLiteral = false } of ranges) {
+			if (to <= offset || from >= offset + text.length) continue;
+			const start = Math.max(0, from - offset);
+			pieces.push({ words: text.slice(done, start) }, {
+				words: text.slice(start, to - offset),
+				colour,
+				isLiteral
+			});
+			done = to - offset;
+		}
+		return [...pieces, { words: text.slice(done) }];
+	}
+	var colouredHtml = (text, ranges = [], offset = 0) => split(text, ranges, offset).map(({ words, colour, isLiteral }) => colour ? T`<span class="mention ${colour}" translate=${isLiteral ? "no" : A$1}>${words}</span>` : words);
+	/** The content of an SVG `text` for each line into which `text` was wrapped. */
+	function colouredLines(text, lines, ranges = []) {
+		let end = 0;
+		return lines.map((line) => {
+			const bare = withoutDirectionMark(line);
+			const offset = text.indexOf(bare, end);
+			if (offset < 0 || ranges.length === 0) return line;
+			end = offset + bare.length;
+			return split(line, ranges, end - line.length).map(({ words, colour }) => colour ? b`<tspan class="mention ${colour}">${words}</tspan>` : b`<tspan>${words}</tspan>`);
+		});
+	}
+	/** What a title says to somebody who has not made the run: “Your run: crash S1” becomes “Crash S1”. */
+	var publicTitle = (title) => title.startsWith("Your run: ") ? title.slice(10).replace(/^./, (first) => first.toUpperCase()) : title;
+	// www/run/explain/claims.ts
+	var subjectsOf, mentions$1, hasRole, readClaims;
+	var init_claims = __esmMin((() => {
+		/** The servers and clients that these claims are about. */
+		subjectsOf = (claims) => [...new Set(claims.flatMap((claim) => [...claim.names, ...claim.type === "votedFor" ? [claim.candidate] : []]))];
+		mentions$1 = (...names) => ({
+			type: "mentions",
+			names
+		});
+		/** These servers have this role, and perhaps this term. */
+		hasRole = (names, is, term) => [{
+			type: "role",
+			names,
+			is
+		}, ...term === void 0 ? [] : [{
+			type: "term",
+			names,
+			term
+		}]];
+		/** To judge a read, the reader compares the values of all servers. So none of them is singled out. */
+		readClaims = (key, hasLeases) => [{
+			type: "value",
+			names: [],
+			key
+		}, ...hasLeases ? [{
+			type: "lease",
+			names: []
+		}] : []];
+	}));
+	// www/run/explain/phrases.ts
+	function writeName(operation) {
+		if ((!("value" in operation) || operation.value === null) && !operation.words) return phraseOf("del #", verbatim(operation.key));
+		return verbatim(operationLabel(operation));
+	}
+	/** `A, B or C` */
+	function listOf$1(items, last = "and") {
+		let list = items[0] ?? "";
+		for (const [i, item] of items.entries()) if (i > 0) list = [i === items.length - 1 ? `# ${last} #` : "#, #", [list, item]];
+		return list;
+	}
+	var phraseOf, verbatim, named$5, termOf$1;
+	var init_phrases = __esmMin((() => {
+		init_operation();
+		/** `Known` are the labels that have a translation where the phrase is rendered. */
+		phraseOf = (label, ...values) => [label, values.map((value) => typeof value === "number" ? String(value) : value)];
+		/** A key, a value or an author's words. No name or emphasis applies inside them. */
+		verbatim = (words) => ({
+			type: "command",
+			words
+		});
+		/** A server or a client, by its id. */
+		named$5 = (id) => ({
+			type: id.startsWith("S") ? "server" : "client",
+			words: id
+		});
+		/** The number of a term. */
+		termOf$1 = (term) => ({
+			type: "term",
+			words: String(term),
+			term
+		});
+	}));
+	// www/run/explain/opening.ts
+	/** The steps of a built-in scenario that ends at this time, if it is the opening. */
+	function openingSteps(scenario, endUs) {
+		return scenario === "two-may-crash" ? stepsOf({
+			moments: TWO_MAY_CRASH,
+			kind: "opening",
+			lookSeconds: 1.85
+		}, endUs) : void 0;
+	}
+	function stepsOf({ moments, kind, lookSeconds }, endUs) {
+		return moments.map(({ atUs, text, phrases, aside = null, claims = [] }, i) => {
+			return {
+				seq: i,
+				atUs,
+				untilUs: moments[i + 1]?.atUs ?? endUs,
+				kind,
+				text,
+				phrases,
+				aside,
+				claims,
+				unnamed: moments.slice(i + 1).flatMap(({ names }) => names ?? []),
+				lookSeconds
+			};
+		});
+	}
+	/** The steps as they are paced. A visitor joins in the middle of the first one, and needs its full time from there. */
+	function splitAtFirstPicture(steps) {
+		const [first, ...rest] = steps;
+		if (first?.kind !== "opening" || first.untilUs <= 184e3) return steps;
+		const parts = FIRST_SENTENCE_PARTS.map((part, i) => ({
+			...first,
+			...part,
+			untilUs: FIRST_SENTENCE_PARTS[i + 1]?.atUs ?? first.untilUs
+		}));
+		return [
+			{
+				...first,
+				untilUs: FIRST_PICTURE_US,
+				lookSeconds: 0
+			},
+			...parts,
+			...rest
+		];
+	}
+	var ALL, CRASHED, REST$1, LEADER, FOLLOWERS, entry, VALUES$1, TWO_DOWN, FIRST_PICTURE_US, FIRST_SENTENCE_PARTS, TWO_MAY_CRASH, INVITATION;
+	var init_opening = __esmMin((() => {
+		init_caption();
+		init_claims();
+		init_phrases();
+		ALL = [
+			"S1",
+			"S2",
+			"S3",
+			"S4",
+			"S5"
+		];
+		[CRASHED, REST$1] = [["S3", "S5"], [
+			"S1",
+			"S2",
+			"S4"
+		]];
+		LEADER = ["S3"];
+		FOLLOWERS = [
+			"S1",
+			"S2",
+			"S4",
+			"S5"
+		];
+		entry = (index, names, is) => ({
+			type: "entry",
+			names,
+			index,
+			is
+		});
+		VALUES$1 = {
+			type: "value",
+			names: ALL,
+			key: "x"
+		};
+		TWO_DOWN = {
+			type: "process",
+			names: CRASHED,
+			is: "down"
+		};
+		/** A first visit starts here: all servers have x=1 and the same log, and the write of x=2 is about to begin. */
+		FIRST_PICTURE_US = 184e3;
+		/** The first sentence promises the same data, so the time in which only the leader has applied x=2 passes quickly. */
+		FIRST_SENTENCE_PARTS = [
+			{
+				atUs: FIRST_PICTURE_US,
+				seconds: .9
+			},
+			{
+				atUs: 195500,
+				seconds: 2.8
+			},
+			{
+				atUs: 22e4,
+				seconds: .3
+			},
+			{
+				atUs: 242500,
+				seconds: 1.45
+			}
+		];
+		TWO_MAY_CRASH = [
+			{
+				atUs: 0,
+				...narrated(phraseOf("Raft keeps the same data on several servers, even if some crash")),
+				claims: [VALUES$1]
+			},
+			{
+				atUs: 25e4,
+				...narrated(phraseOf("Two crash, and the other three keep working")),
+				claims: [VALUES$1, TWO_DOWN]
+			},
+			{
+				atUs: 36e4,
+				...narrated(phraseOf("Each row is a server’s log of changes"), phraseOf("A # changes nothing", phraseOf("#|noop", verbatim("no-op")))),
+				claims: [VALUES$1]
+			},
+			{
+				atUs: 385e3,
+				names: ["clients"],
+				...narrated(phraseOf("A client asks the leader to store #", verbatim("x=4"))),
+				claims: [
+					VALUES$1,
+					{
+						type: "sends",
+						names: ["C1"]
+					},
+					...hasRole(["S1"], "leader")
+				]
+			},
+			{
+				atUs: 397665,
+				...narrated(phraseOf("# adds # to its log and sends out copies", named$5("S1"), verbatim("x=4"))),
+				claims: [VALUES$1, entry(5, ["S1"], "open")]
+			},
+			{
+				atUs: 426351,
+				names: ["commits"],
+				...narrated(phraseOf("Three of five are a majority, so # is committed", verbatim("x=4"))),
+				claims: [
+					VALUES$1,
+					entry(5, ["S1"], "committed"),
+					entry(5, REST$1, "present"),
+					mentions$1("C1")
+				]
+			},
+			{
+				atUs: 46e4,
+				...narrated(phraseOf("# and # restart and get what they missed", named$5("S3"), named$5("S5"))),
+				claims: [{
+					...VALUES$1,
+					names: REST$1
+				}, {
+					type: "process",
+					names: CRASHED,
+					is: "up"
+				}]
+			},
+			{
+				atUs: 56e4,
+				names: ["timers", "heartbeats"],
+				...narrated(phraseOf("Each ring is a timer, which the leader’s heartbeats reset")),
+				claims: [VALUES$1, ...hasRole(["S1"], "leader")]
+			},
+			{
+				atUs: 65e4,
+				...narrated(phraseOf("The leader crashes, so the timers run down")),
+				claims: [VALUES$1, {
+					type: "process",
+					names: ["S1"],
+					is: "down"
+				}]
+			},
+			{
+				atUs: 800868,
+				names: ["terms"],
+				...narrated(phraseOf("# times out first, starts term # and asks for votes", named$5("S3"), termOf$1(2))),
+				claims: [...hasRole(LEADER, "candidate", 2), mentions$1(...ALL)]
+			},
+			{
+				atUs: 827604,
+				...narrated(phraseOf("# wins term #: a term is a numbered period with at most one leader", named$5("S3"), termOf$1(2))),
+				claims: [
+					...hasRole(LEADER, "leader", 2),
+					{
+						type: "votes",
+						names: LEADER,
+						count: 3
+					},
+					mentions$1(...ALL)
+				]
+			},
+			{
+				atUs: 966e3,
+				...narrated(phraseOf("# is back, and all five logs agree", named$5("S1"))),
+				claims: [{
+					type: "sameLogs",
+					names: ALL
+				}, mentions$1("C1")]
+			}
+		];
+		/** What the stage says in the fresh run that follows, until the visitor's first command. */
+		INVITATION = narrated(phraseOf("Now it is your turn. # leads this new cluster, which stores #", named$5("S3"), verbatim("x=1")));
+	}));
+	var init_fresh_run = __esmMin((() => {}));
+	// www/run/explain/word-count.ts
+	var wordCount;
+	var init_word_count = __esmMin((() => {
+		/** The number of words that a reader has to read. In scripts without spaces, a word has about two characters; in Thai and its neighbours, five. */
+		wordCount = (text) => text.replace(/[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}]{1,2}|[\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Mymr}]{1,5}/gu, " $& ").split(/\s+/).filter(Boolean).length;
+	}));
+	// www/stage/state/pace.ts
+	/** The pace at which a narration is told. Under an outcome and after the last step, the run plays at `lastSpeed`. */
+	function paceOf({ steps, flights }, lastSpeed = SLOW) {
+		const inOrder = [...flights].sort((a, b) => a.sentUs - b.sentUs);
+		let passed = 0;
+		let open = [];
+		return [...steps.flatMap((step) => {
+			open = open.filter(({ arrivesUs }) => arrivesUs > step.atUs);
+			for (let next = inOrder[passed]; next && next.sentUs < step.untilUs; next = inOrder[passed]) {
+				open.push(next);
+				passed += 1;
+			}
+			if (step.seconds) return [{
+				fromUs: step.atUs,
+				speed: (step.untilUs - step.atUs) / 1e6 / step.seconds
+			}];
+			if (step.isSteered) return steered(step, open);
+			if (step.kind === "outcome") return [{
+				fromUs: step.atUs,
+				speed: lastSpeed
+			}];
+			const { untilUs, expiresUs = untilUs } = step;
+			if (expiresUs >= untilUs) return stretchesOf(step, partsOf$2(step, open));
+			return [...stretchesOf(step, partsOf$2({
+				...step,
+				untilUs: expiresUs
+			}, open)), ...interlude({
+				...step,
+				atUs: expiresUs
+			}, open)];
+		}), {
+			fromUs: steps.at(-1)?.untilUs ?? 0,
+			speed: lastSpeed
+		}];
+	}
+	/** Speeds up the steps that only confirm a command, so that the user sees its effect soon. The last step leads to none. */
+	function withPromptEffects(pace, steps) {
+		const hastened = [...pace];
+		for (const { atUs, untilUs, awaitsEffect } of steps.slice(0, -1)) {
+			if (!awaitsEffect) continue;
+			const first = indexAt(pace, atUs);
+			const own = pace.slice(first, indexAt(pace, untilUs));
+			const seconds = sum(own.map(({ fromUs, speed }, i) => ((own[i + 1]?.fromUs ?? untilUs) - fromUs) / 1e6 / speed));
+			const haste = Math.max(1, seconds / EFFECT_S);
+			for (const [i, { fromUs, speed }] of own.entries()) hastened[first + i] = {
+				fromUs,
+				speed: speed * haste
+			};
+		}
+		return hastened;
+	}
+	/** A result may hold for only 1 µs, so the first µs lasts until the sentence is read. Time without messages is skipped. */
+	function steered(step, flights) {
+		const { atUs, untilUs, kind } = step;
+		const words = kind === "running" ? 0 : wordCount(withAside(step));
+		const reading = words === 0 ? STEERED_S.glance : Math.max(SHORTEST_STEP_S, words * S_PER_WORD);
+		const parts = untilUs > atUs ? partsOf$2({
+			...step,
+			atUs: atUs + 1
+		}, flights) : [];
+		const crossings = sum(parts.map(({ us, speed }) => us / 1e6 / (speed ?? 1e400)));
+		const haste = Math.max(CROSSING_S$1 / STEERED_S.crossing, crossings / STEERED_S.longest);
+		return [{
+			fromUs: atUs,
+			speed: 1e-6 / reading
+		}, ...parts.map(({ fromUs, speed }) => ({
+			fromUs,
+			speed: (speed ?? 1e400) * haste
+		}))];
+	}
+	/** The rest of a step whose sentence has expired. The sentence that replaces it must be readable too, or not appear at all. */
+	function interlude(rest, flights) {
+		if (rest.untilUs - rest.atUs <= SKIPPED_US) return [{
+			fromUs: rest.atUs,
+			speed: 1e400
+		}];
+		return stretchesOf({
+			...rest,
+			text: "",
+			aside: null
+		}, partsOf$2(rest, flights));
+	}
+	/** Divides a step wherever an important message leaves or arrives. */
+	function partsOf$2({ atUs, untilUs }, flights) {
+		const inside = flights.flatMap(({ sentUs, arrivesUs }) => [sentUs, arrivesUs]).filter((us) => us > atUs && us < untilUs);
+		const bounds = [.../* @__PURE__ */ new Set([
+			atUs,
+			...inside,
+			untilUs
+		])].sort((a, b) => a - b);
+		return bounds.slice(1).map((toUs, i) => {
+			const fromUs = bounds[i] ?? atUs;
+			const lengths = flights.filter((flight) => flight.sentUs < toUs && flight.arrivesUs > fromUs).map(({ sentUs, arrivesUs }) => arrivesUs - sentUs);
+			const speed = lengths.length === 0 ? null : Math.min(...lengths) / 1e6 / CROSSING_S$1;
+			return {
+				fromUs,
+				us: toUs - fromUs,
+				speed
+			};
+		});
+	}
+	/** The speeds of one step. */
+	function stretchesOf({ text, aside, lookSeconds = 0 }, parts) {
+		const seconds = ({ us, speed }) => us / 1e6 / (speed ?? SLOW);
+		const reading = Math.max(SHORTEST_STEP_S, wordCount(`${text} ${aside ?? ""}`) * S_PER_WORD) + lookSeconds;
+		const longest = Math.max(reading, LONGEST_STEP_S);
+		const slow = sum(parts.map(seconds));
+		if (slow <= reading) return parts.map(({ fromUs, speed }) => ({
+			fromUs,
+			speed: (speed ?? SLOW) * slow / reading
+		}));
+		const crossing = sum(parts.filter(({ speed }) => speed !== null).map(seconds));
+		const idle = slow - crossing;
+		const [least, most] = REPETITION_S;
+		const left = Math.min(idle, Math.max(reading - crossing, clamp(longest - crossing, least, most)));
+		const haste = clamp(crossing / (longest - left), 1, CROSSING_S$1 / SHORTEST_CROSSING_S);
+		return parts.flatMap((part) => part.speed === null ? repetition(part, seconds(part) / idle * left) : [{
+			fromUs: part.fromUs,
+			speed: part.speed * haste
+		}]);
+	}
+	/** Plays a part in which nothing new happens within this time. It speeds up and slows down gently. */
+	function repetition({ fromUs, us }, seconds) {
+		const passed = (piece) => (piece / PIECES) ** 2 * (3 - 2 * piece / PIECES);
+		return Array.from({ length: PIECES }, (_, piece) => ({
+			fromUs: fromUs + us * passed(piece),
+			speed: us / 1e6 * (passed(piece + 1) - passed(piece)) * PIECES / seconds
+		}));
+	}
+	/** Where the playhead is after this many more seconds. */
+	function advance(pace, atUs, seconds) {
+		let [at, left] = [atUs, seconds];
+		for (let i = indexAt(pace, atUs); i < pace.length - 1; i++) {
+			const [{ speed }, { fromUs: end }] = [pace[i], pace[i + 1]];
+			const needed = (end - at) / 1e6 / speed;
+			if (needed > left) return at + left * speed * 1e6;
+			[at, left] = [end, left - needed];
+		}
+		return at + left * (pace.at(-1)?.speed ?? SLOW) * 1e6;
+	}
+	function indexAt(pace, atUs) {
+		let [low, high] = [0, pace.length];
+		while (high - low > 1) {
+			const middle = low + high >> 1;
+			if ((pace[middle]?.fromUs ?? 0) <= atUs) low = middle;
+			else high = middle;
+		}
+		return low;
+	}
+	var S_PER_WORD, SHORTEST_STEP_S, LONGEST_STEP_S, EFFECT_S, CROSSING_S$1, SHORTEST_CROSSING_S, REPETITION_S, SLOW, SKIPPED_US, PIECES, STEERED_S, sum, clamp, readingSeconds;
+	var init_pace = __esmMin((() => {
+		init_caption();
+		init_word_count();
+		/** Silent reading: 200 words a minute. */
+		S_PER_WORD = .3;
+		/** How long a step lasts, in seconds. */
+		SHORTEST_STEP_S = 1.5;
+		LONGEST_STEP_S = 5;
+		/** How long the user waits at most for the effect of a command. */
+		EFFECT_S = 1.8;
+		/** How long a message takes to cross; and how long at least, where a step would otherwise last too long. */
+		CROSSING_S$1 = 1;
+		SHORTEST_CROSSING_S = .7;
+		/** How long repetition takes if there is no time left in the step. */
+		REPETITION_S = [.3, 1.5];
+		/** The speed where no message is on its way and nothing repeats itself, and beyond the known part of the run. */
+		SLOW = 1 / 80;
+		/** An interlude of this length is skipped. At the default latency, a message moves a quarter of its way meanwhile. */
+		SKIPPED_US = 3e3;
+		/** Repetition begins and ends gently: it is played in this many pieces of equal duration. */
+		PIECES = 12;
+		/** In a scenario with steps: how long a message takes to cross, all messages of a step at most, and a moment with nothing to read. */
+		STEERED_S = {
+			crossing: .6,
+			longest: 4,
+			glance: .4
+		};
+		sum = (numbers) => numbers.reduce((total, n) => total + n, 0);
+		clamp = (n, least, most) => Math.min(Math.max(n, least), most);
+		/** 200 words a minute, and a moment to notice the sentence. */
+		readingSeconds = (text) => text === "" ? 0 : .6 + .3 * wordCount(text);
+	}));
+	// www/stage/scene/screen.ts
+	function layoutOf$1({ mode, controls }) {
+		if (mode.type === "logs") return "question";
+		if (mode.type !== "play") return mode.type;
+		return controls === "play" && mode.question === null ? "figure" : "stage";
+	}
+	var init_screen = __esmMin((() => {
+		init_scene();
+	}));
+	var init_move_notes = __esmMin((() => {})), init_history = __esmMin((() => {
+		init_move_notes();
+	}));
+	var init_state = __esmMin((() => {
+		init_scenario();
+		init_menu();
+		init_scene();
+		init_screen();
+		init_history();
+	}));
+	// www/stage/state/actions.ts
+	var problem;
+	var init_actions = __esmMin((() => {
+		init_state();
+		problem = (found) => ({
+			type: "problemFound",
+			problem: found
+		});
+	}));
+	// www/stage/state/slots.ts
+	var MISSING, slots;
+	var init_slots = __esmMin((() => {
+		init_screen();
+		init_actions();
+		MISSING = problem({ type: "partNotLoaded" });
+		slots = { exits: {
+			share: MISSING,
+			askLogs: MISSING,
+			backToQuestion: () => MISSING,
+			compareReads: () => MISSING,
+			openLesson: () => [MISSING]
+		} };
+	}));
+	// www/stage/state/running.ts
+	var init_running = __esmMin((() => {
+		init_screen();
+		init_slots();
+		init_state();
+	}));
+	// www/stage/state/narration.ts
+	/** Until the narrator has loaded, the opening plays as usual. Any other run says at most how things stand. */
+	function withoutNarrator(frame, text, options, outcome = narrated(leaderClause(frame))) {
+		const steps = openingSteps(options.builtIn ?? "", frame.scenarioEndUs ?? -1) ?? [{
+			...outcomeAfter(frame, 0, 0),
+			...outcome,
+			...text === "raft 1\ntitle Your run: five servers\nservers 5\nclients 1\nseed 1\nset storage write-first\nset client-retry never\nset client-window 100\n@0ms  timeout S3\n@70ms C1 put x=1 via S3\n" && INVITATION
+		}];
+		return {
+			steps,
+			at: steps.findLastIndex(({ atUs }) => atUs <= frame.atUs),
+			pace: paceOf({
+				steps: splitAtFirstPicture(steps),
+				flights: []
+			}, idleSpeedOf(frame, options)),
+			restUs: null,
+			isReading: false
+		};
+	}
+	/** Stands in for the outcome if a visitor interrupts the opening before that code has arrived. */
+	function leaderClause(frame) {
+		if (frame.protocol !== "raft") return phraseOf("# is the coordinator", named$5("S1"));
+		const leader = leaderOf(frame);
+		return leader ? phraseOf("# is the leader in term #", named$5(leader.id), termOf$1(leader.term)) : phraseOf("there is no leader");
+	}
+	var HEARTBEAT_S, idleSpeedOf, outcomeAfter, hasEnded, longest, isLatest;
+	var init_narration$1 = __esmMin((() => {
+		init_settings$1();
+		init_caption();
+		init_opening();
+		init_phrases();
+		init_quorum();
+		init_fresh_run();
+		init_pace();
+		init_running();
+		/** A stage that runs on shows a heartbeat this often. A message then takes most of a second, so it can be clicked. */
+		HEARTBEAT_S = 3;
+		idleSpeedOf = (frame, { runsOn }) => longest(frame, "heartbeat") / 1e6 / (runsOn ? HEARTBEAT_S : 1);
+		outcomeAfter = ({ seq }, atUs, untilUs) => ({
+			seq: seq + 1,
+			atUs,
+			untilUs,
+			kind: "outcome",
+			text: "",
+			aside: null,
+			claims: []
+		});
+		/** Whether the playhead is at the scenario's end, or past it. */
+		hasEnded = ({ atUs, scenarioEndUs }) => atUs >= (scenarioEndUs ?? 1e400);
+		/** The value of a setting in µs. Of a range, the end; of several servers, the longest. */
+		longest = ({ settings }, name) => Math.max(...[settingValue(settings, name), ...exceptions(settings, name).map(({ value }) => value)].map((value) => typeof value === "number" ? value : value.maxUs));
+		/** Whether the narration has told nothing since this event, apart from the author's captions and the outcome. */
+		isLatest = (seq, { steps, at }) => steps.slice(0, at + 1).every((step) => step.seq <= seq || step.kind === "caption" || step.kind === "outcome");
+	}));
+	// www/stage/state/sentence-colours.ts
+	/** `claims` are those of a narrator's sentence. The result of a step has none, and does not single out the logs of its servers. */
+	function coloursOf(runs, frame, claims) {
+		const named = claims ? runs.flatMap(({ value }) => value?.type === "server" ? value.words : []) : [];
+		const colourOfEntry = (isMeant) => entryColour(isMeant, frame, claims ?? [], named);
+		const ranges = [];
+		let before = "";
+		for (const { text, value } of runs) {
+			const colour = value && valueColour(value, frame, colourOfEntry);
+			if (colour) {
+				const from = NOUN.exec(before)?.index ?? before.length;
+				const isLiteral = valuesOf(value).some(({ type }) => type === "server" || type === "command");
+				ranges.push({
+					from,
+					to: before.length + text.length,
+					colour,
+					isLiteral
+				});
+			}
+			before += text;
+		}
+		return ranges;
+	}
+	function valueColour(value, frame, colourOfEntry) {
+		switch (value.type) {
+			case "server": return colourOfServer(value.words, frame);
+			case "term":
+			case "entries": return value.term === void 0 ? null : termClass(value.term);
+			case "indexes": return colourOfEntry(({ index }) => value.first <= index && index <= value.last);
+			case "command": return colourOfEntry(({ text }) => text === value.words);
+			default: return null;
+		}
+	}
+	function colourOfServer(id, { servers }) {
+		const server = servers.find((one) => one.id === id);
+		if (!server) return null;
+		return server.up ? serverColour(server) : termClass(0);
+	}
+	/** Logs can disagree about an entry, so this looks first at what the sentence is about. `null` if several terms remain. */
+	function entryColour(isMeant, { protocol, servers }, claims, named) {
+		if (protocol !== "raft") return null;
+		const logsOf = (names) => servers.flatMap(({ id, log }) => names.includes(id) ? log : []);
+		const claimed = claims.flatMap((claim) => {
+			if (claim.type === "removed") return claim.entries;
+			return claim.type === "entry" ? logsOf(claim.names).filter(({ index }) => index === claim.index) : [];
+		});
+		for (const entries of [
+			claimed,
+			logsOf(named),
+			servers.flatMap(({ log }) => log)
+		]) {
+			const [term, other] = new Set(entries.filter(isMeant).map((entry) => entry.term));
+			if (term !== void 0) return other === void 0 ? termClass(term) : null;
+		}
+		return null;
+	}
+	var NOUN;
+	var init_sentence_colours = __esmMin((() => {
+		init_phrase();
+		init_types();
+		/** A coloured number takes the noun before it along. */
+		NOUN = /(?:\bterm|\bentry|任期|条目) $/i;
+	}));
+	// www/run/explain/topics.ts
+	function isAbout(topic, caption) {
+		const { types, words } = TOPICS[topic];
+		return isResult(caption) ? valuesIn(caption).some(({ type }) => types.includes(type)) : words.test(caption.text);
+	}
+	var TOPICS;
+	var init_topics = __esmMin((() => {
+		init_caption();
+		TOPICS = {
+			logs: {
+				types: [
+					"log",
+					"entries",
+					"indexes"
+				],
+				words: /\b(no-?op|logs?|entry|entries)\b|日志|条目|空操作/i
+			},
+			clients: {
+				types: ["client"],
+				words: /\bC\d+\b|client|客户端/i
+			},
+			heartbeats: {
+				types: ["heartbeats"],
+				words: /heartbeat|心跳/i
+			},
+			timers: {
+				types: [],
+				words: /timer|time[sd]? ?out|random time|came in time|超时|计时器/i
+			},
+			leases: {
+				types: [],
+				words: /\blease|租约/i
+			},
+			disks: {
+				types: [],
+				words: /\bdisk|\bf?sync|磁盘|落盘/i
+			},
+			nextIndex: {
+				types: [],
+				words: /nextIndex/
+			}
+		};
+	}));
+	// www/stage/state/spotlight.ts
+	function spotlightOf({ text, phrases, claims = [], unnamed = [], about }) {
+		const all = (type) => claims.filter((claim) => claim.type === type);
+		const removed = all("removed").flatMap(({ names, entries }) => names.flatMap((server) => entries.map((entry) => ({
+			...entry,
+			server
+		}))));
+		const places = [...all("entry"), ...[...removed, ...about?.entries ?? []].map(({ server, index }) => ({
+			names: [server],
+			index
+		}))];
+		const [value] = all("value");
+		return {
+			names: about ? [...about.names, ...about.links.flatMap(({ from, to }) => [from, to])] : subjectsOf(claims),
+			...about && { links: about.links },
+			unnamed,
+			removed,
+			votesOf: all("votes").flatMap(({ names }) => names),
+			nextIndexOf: all("nextIndex").flatMap(({ names }) => names),
+			hasLeases: all("lease").length > 0,
+			...isAbout("heartbeats", {
+				text,
+				phrases
+			}) && { hasHeartbeats: true },
+			...value && { key: value.key },
+			...places.length > 0 && { entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)) }
+		};
+	}
+	var init_spotlight = __esmMin((() => {
+		init_claims();
+		init_topics();
+	}));
+	// www/run/explain/rules-off.ts
+	/** The rule that a setting switches, and whether it is off then. Empty for other settings. */
+	function switchOf({ name, scope, value }) {
+		if (name === "sync-every") return [{
+			rule: name,
+			isOff: value !== 0
+		}];
+		return name === "rule" ? [{
+			rule: String(scope),
+			isOff: value === "off"
+		}] : [];
+	}
+	var rulesOffIn;
+	var init_rules_off = __esmMin((() => {
+		/** The rules that are off at the time of a frame. */
+		rulesOffIn = ({ settings }) => new Set(settings.flatMap(switchOf).flatMap(({ rule, isOff }) => isOff ? [rule] : []));
+	}));
+	// www/run/explain/wording.ts
+	/** A sentence about the state of these servers, which can be true while they are down or paused. */
+	function stateSentence(names, clause, ...asides) {
+		const said = narrated(clause, ...asides);
+		const [name, other] = names;
+		if (!name || other || typeof clause === "string" || "type" in clause) return said;
+		const [label, [, ...values]] = clause;
+		return {
+			...said,
+			subject: {
+				name,
+				withPronoun: [label, [phraseOf("it|server"), ...values]]
+			}
+		};
+	}
+	/** The same statement with other sentences after its first. */
+	function withNewAside(said, asides) {
+		const aside = plainText(rendered(asides, {})) || null;
+		return {
+			...said,
+			aside,
+			phrases: said.phrases?.isNarrated ? {
+				...said.phrases,
+				asides
+			} : said.phrases
+		};
+	}
+	/** Servers or clients: `S1, S2 and S3`, `S1–S50 and C1`. */
+	function namesOf$1(names) {
+		return listOf$1(shortList(names).map((name) => name.includes("–") ? phraseOf("#–#", ...name.split("–").map(named$5)) : named$5(name)));
+	}
+	/** How many of the voters are counted: `two of five votes`. During joint consensus, `two of three old and one of three new voters`. */
+	function shareOf(sets, noun = "any") {
+		const [current, old] = sets.map(({ counted, voters }) => [counted.length, voters.length].map(numberOf$1));
+		if (!current) return "";
+		if (!old) return phraseOf(SHARES$1[noun], ...current);
+		return phraseOf("# of # old and # of # new voters|share", ...old, ...current);
+	}
+	/** `entry 4`, `entries 4–6` */
+	function entriesOf$3(first, last = first) {
+		return {
+			type: "indexes",
+			words: first === last ? phraseOf("entry #", first) : phraseOf("entries #–#", first, last),
+			first,
+			last
+		};
+	}
+	/** An entry, by the text that a log shows for it. */
+	function entryName(text) {
+		if (text === "no-op") return phraseOf("#|noop", verbatim(text));
+		return text === "a configuration" ? phraseOf("a configuration|entry") : printed(text);
+	}
+	/** Finds the typed values in what the engine has only as text, such as the evidence of a violation. */
+	function printed(text) {
+		const parts = [];
+		let end = 0;
+		for (const { 0: words, index, groups = {} } of text.matchAll(PRINTED_VALUE)) {
+			const { command, id, term, first, last = first } = groups;
+			let value = words;
+			if (command) value = verbatim(command);
+			else if (id) value = named$5(id);
+			else if (term) value = termOf$1(Number(term));
+			else if (words === `entry ${first}`) value = entriesOf$3(Number(first));
+			else if (first) value = {
+				type: "indexes",
+				words,
+				first: Number(first),
+				last: Number(last)
+			};
+			parts.push(text.slice(end, index), value);
+			end = index + words.length;
+		}
+		parts.push(text.slice(end));
+		return ["#".repeat(parts.length), parts];
+	}
+	var englishName, sentence, asidesOf, NUMBERS, numberOf$1, allServersOf, SHARES$1, PRINTED_VALUE;
+	var init_wording = __esmMin((() => {
+		init_phrase();
+		init_t();
+		init_caption();
+		init_format();
+		init_phrases();
+		/** The same for a part of a sentence. */
+		englishName = (phrase) => plainText(rendered([phrase], {}, true));
+		/** A sentence in which these servers or clients act or wait. They are the first value of its clause. */
+		sentence = (names, clause, ...asides) => ({
+			...stateSentence(names, clause, ...asides),
+			actors: names
+		});
+		/** The sentences after the first, as far as they are shown. */
+		asidesOf = ({ aside, phrases }) => aside && phrases?.asides || [];
+		NUMBERS = [
+			translatable("none|number"),
+			translatable("one|number"),
+			translatable("two|number"),
+			translatable("three|number"),
+			translatable("four|number"),
+			translatable("five|number"),
+			translatable("six|number"),
+			translatable("seven|number"),
+			translatable("eight|number"),
+			translatable("nine|number")
+		];
+		/** English spells out a small number. */
+		numberOf$1 = (n) => NUMBERS[n] ? phraseOf(NUMBERS[n]) : String(n);
+		allServersOf = (n) => n === 2 ? phraseOf("both servers") : phraseOf("all # servers", numberOf$1(n));
+		SHARES$1 = {
+			any: translatable("# of #|share"),
+			servers: translatable("# of # servers|share"),
+			votes: translatable("# of # votes|share"),
+			disks: translatable("# of # disks|share"),
+			copies: translatable("# of # copies on disk|share")
+		};
+		/** A quotation is matched so that it is skipped: it has the author's words. */
+		PRINTED_VALUE = /“.*?”|(?<command>[^\s(]+=\S*[^\s.,:;)]|\bno-op\b|\bdel \w+)|\b(?<id>[SC]\d+)\b|(?<=\b[Tt]erm )(?<term>\d+)|\b[Ee]ntr(?:y|ies) (?<first>\d+)(?:(?:–| to | and )(?<last>\d+))?/g;
+	}));
+	// www/run/explain/summary.ts
+	/** Names the leader, servers that wrongly act as leader, servers that do not run, and groups without a majority. */
+	function narratedSummary(frame) {
+		const { servers, protocol } = frame;
+		const idsOf = (condition) => servers.filter(condition).map(({ id }) => id);
+		const stopped = [
+			about$1(idsOf(({ up }) => !up), translatable("# is down"), translatable("# are down")),
+			about$1(idsOf(({ up, paused }) => up && paused), translatable("# is paused"), translatable("# are paused")),
+			about$1(idsOf((server) => waitsForDisk(server, frame)), translatable("# is waiting for its disk"), translatable("# are waiting for their disks"))
+		];
+		return resultCaption({
+			clauses: (protocol === "raft" ? [
+				...leaders(frame),
+				...stopped,
+				...minorities(frame),
+				...unansweredLeaders(frame)
+			] : [phraseOf("# is the coordinator", named$5("S1")), ...stopped]).filter((one) => one !== ""),
+			asides: [],
+			isNarrated: true
+		});
+	}
+	function leaders(frame) {
+		const acting = leadersOf$1(frame);
+		const off = rulesOffIn(frame);
+		const isPowerless = (server) => isDeposed(server, frame) && !COMMIT_RULES.some((rule) => off.has(rule));
+		const powerless = acting.filter(isPowerless).map(({ id }) => id);
+		const others = acting.filter(({ id }) => !powerless.includes(id));
+		const term = leaderOf({
+			...frame,
+			servers: others
+		})?.term;
+		const current = others.filter((server) => server.term === term).map(({ id }) => id);
+		return [
+			term === void 0 ? noLeader$1(frame) : leading(current, term),
+			...others.filter((server) => server.term !== term && !server.paused).map(({ id, term }) => phraseOf("# also acts as leader, in term #", named$5(id), termOf$1(term))),
+			about$1(powerless, translatable("# believes it is the leader, but cannot commit new entries"), translatable("# believe they are the leader, but cannot commit new entries"))
+		];
+	}
+	function noLeader$1({ servers }) {
+		const [newest] = servers.filter(({ up, paused, role }) => up && !paused && role === "candidate").sort((a, b) => b.term - a.term);
+		return newest ? phraseOf("there is no leader: # is requesting votes in term #", named$5(newest.id), termOf$1(newest.term)) : phraseOf("there is no leader");
+	}
+	/** A sentence for each leader whose side has a majority, but which cut links or paused followers keep from committing. */
+	function unansweredLeaders(frame) {
+		const sentences = [];
+		for (const leader of leadersOf$1(frame)) {
+			const { id, paused, configuration } = leader;
+			const side = frame.sides[frame.groups?.findIndex((group) => group.includes(id)) ?? 0];
+			if (paused || isDeposed(leader, frame) || side?.canCommit === false) continue;
+			if (rulesOffIn(frame).has("removed-does-not-count")) continue;
+			const reached = reachedBy(frame, id);
+			if (isMajority$1(majorities(configuration, reached, "commit"))) continue;
+			sentences.push(phraseOf(reached.length > 1 ? "# gets too few replies, so it cannot commit new entries" : "# gets no replies, so it cannot commit new entries", named$5(id)));
+		}
+		return sentences;
+	}
+	/** A sentence for each group of servers that can reach each other and have no majority. */
+	function minorities(frame) {
+		const grouped = frame.groups?.flat() ?? [];
+		return frame.sides.map((side, i) => {
+			const group = frame.groups?.[i] ?? [];
+			const members = frame.servers.filter(({ id, up }) => up && (group.includes(id) || !grouped.includes(id)));
+			return members.some((server) => isDeposed(server, frame)) ? "" : minority(side, members.map(({ id }) => id));
+		});
+	}
+	function minority({ hasMajority, canElect, canCommit }, ids) {
+		if (hasMajority) return "";
+		const possible = [];
+		if (canElect) possible.push(phraseOf("win a new election"));
+		if (canCommit) possible.push(phraseOf("commit new entries"));
+		return possible.length === 0 ? about$1(ids, translatable("# has no majority, so it cannot win a new election or commit new entries"), translatable("# have no majority, so they cannot win a new election or commit new entries")) : about$1(ids, translatable("# has no majority, but can #, because that rule is off"), translatable("# have no majority, but can #, because that rule is off"), listOf$1(possible));
+	}
+	var summary, about$1, COMMIT_RULES, leading;
+	var init_summary = __esmMin((() => {
+		init_t();
+		init_caption();
+		init_format();
+		init_phrases();
+		init_quorum();
+		init_rules_off();
+		init_server_health();
+		init_wording();
+		summary = (frame) => narratedSummary(frame).text;
+		about$1 = (ids, ofOne, ofSeveral, ...values) => ids.length === 0 ? "" : phraseOf(verb(ids, ofOne, ofSeveral), namesOf$1(ids), ...values);
+		/** While one of these rules is off, a leader may commit entries although a majority is in a higher term. */
+		COMMIT_RULES = ["commit-majority", "removed-does-not-count"];
+		leading = (ids, term) => phraseOf(verb(ids, "# is the leader in term #", "# are all leaders in term #"), namesOf$1(ids), termOf$1(term));
+	}));
+	// www/run/explain/timing.ts
+	function badTiming(settings) {
+		if (exceptions(settings, "election-timeout").length > 0) return null;
+		const timeout = settingValue(settings, "election-timeout");
+		const latency = settingValue(settings, "latency");
+		const heartbeatUs = settingValue(settings, "heartbeat");
+		const doLeadersLast = timeout.maxUs >= heartbeatUs;
+		const whyDeposed = doLeadersLast ? null : phraseOf("the timeout is shorter than the # between heartbeats", duration(heartbeatUs));
+		let cause = whyDeposed;
+		if (timeout.maxUs < 2 * latency.minUs) cause = phraseOf("the timeout expires before a vote can come back");
+		else if (timeout.maxUs - timeout.minUs < latency.minUs) cause = phraseOf("the timeouts are so similar that the votes split");
+		else if (!doLeadersLast && (timeout.minUs + timeout.maxUs) / 2 <= 2 * latency.maxUs) cause = phraseOf("servers often time out before an election can finish");
+		return cause === null ? null : {
+			doLeadersLast,
+			cause,
+			whyDeposed
+		};
+	}
+	var init_timing = __esmMin((() => {
+		init_settings$1();
+		init_format();
+		init_phrases();
+	}));
+	// www/run/explain/outcome.ts
+	/** While the cluster is not settled, this leaves out what would come and go with each write. */
+	function outcome$1(frame, isSettled = true) {
+		const { servers, clients } = frame;
+		if (!isAboutSides(frame)) return {
+			...narratedSummary(frame),
+			claims: [],
+			repeatsAnalysis: false
+		};
+		const { claims = [], ...words } = problemOf(frame) ?? led(frame, isSettled);
+		return {
+			...NO_CAPTION,
+			repeatsAnalysis: false,
+			...words,
+			claims: [...claims, mentions$1(...idsOf([...servers, ...clients]))]
+		};
+	}
+	/** A leader has a client's write, and too few servers for it. */
+	function stuckWrite(frame) {
+		if (badTiming(frame.settings)?.doLeadersLast === false) return null;
+		for (const server of leadersOf$1(frame)) {
+			const { id, log, commitIndex, configuration } = server;
+			const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === "command");
+			if (!entry || hasMajority(frame, id)) continue;
+			const reached = shareOf(majorities(configuration, reachedBy(frame, server.id)), "servers");
+			const able = ableLeader(frame);
+			const other = able && able.term > server.term ? able.id : void 0;
+			return {
+				...narrated(phraseOf("# reaches only #, so it cannot commit #", named$5(id), reached, entryName(entry.text)), other ? phraseOf("# leads the majority", named$5(other)) : null),
+				claims: [...hasRole(other ? [id, other] : [id], "leader"), {
+					type: "entry",
+					names: [id],
+					index: entry.index,
+					is: "open"
+				}]
+			};
+		}
+		return null;
+	}
+	/** Too few servers run, or too few on each side of a split. */
+	function noMajority(frame) {
+		const { servers } = frame;
+		const running = idsOf(servers.filter(({ up }) => up));
+		const canElect = (one) => one.up && reachOf(frame.reach, one.id).canElect;
+		if (ableLeader(frame) || servers.some(canElect)) return null;
+		if (running.length === 0) return {
+			...narrated(phraseOf("no server is running")),
+			claims: [areDown(frame)]
+		};
+		const sets = majorities(frame.configuration, running);
+		const voters = sets.flatMap(({ counted }) => counted);
+		const leaders = idsOf(leadersOf$1(frame));
+		const clause = isMajority$1(sets) ? phraseOf(frame.groups ? "no side of the split has a majority of running servers" : "no server reaches a majority") : phraseOf(verb(voters, "only # is up: not a majority", "only # are up: not a majority"), shareOf(sets, "servers"));
+		const aside = leaders.length > 0 ? phraseOf(verb(leaders, "# still acts as leader, but can commit nothing", "# still act as leader, but can commit nothing"), namesOf$1(leaders)) : phraseOf("nobody can be elected, and nothing can be committed");
+		return {
+			...narrated(clause, aside),
+			repeatsAnalysis: leaders.length === 0,
+			claims: [areDown(frame), ...hasRole(leaders, "leader")]
+		};
+	}
+	/** A majority could elect a leader, but has none, or none that lasts. */
+	function noLeader(frame) {
+		const timing = frame.servers.length > 1 ? badTiming(frame.settings) : null;
+		const leader = ableLeader(frame);
+		const isBusy = leader?.log.some(({ kind, term }) => kind === "command" && term === leader.term);
+		if (timing?.doLeadersLast === false && !isBusy) return narrated(phraseOf("there is no stable leader"), timing.cause);
+		if (leader) return null;
+		const lack = leaderOf(frame) ? phraseOf("there is no working leader yet") : phraseOf("there is no leader yet");
+		return narrated(frame.groups === null ? lack : phraseOf("the majority has no leader yet"), timing?.cause ?? phraseOf("a server whose timer runs out starts an election"));
+	}
+	function led(frame, isSettled) {
+		const { servers } = frame;
+		const leader = ableLeader(frame);
+		const clause = phraseOf("# is the leader in term #", named$5(leader.id), termOf$1(leader.term));
+		const leads = hasRole([leader.id], "leader", leader.term);
+		const old = idsOf(leadersOf$1(frame).filter((one) => one !== leader));
+		if (old.length > 0) return {
+			...narrated(clause, stillLeading(old)),
+			claims: [...leads, ...hasRole(old, "leader")]
+		};
+		if (isSettled && servers.length > 1 && haveSameLog(servers)) return {
+			...narrated(clause, phraseOf("# have the same log", allServersOf(servers.length))),
+			claims: [...leads, {
+				type: "sameLogs",
+				names: idsOf(servers)
+			}]
+		};
+		const reached = reachedBy(frame, leader.id);
+		const sets = majorities(leader.configuration, reached);
+		const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
+		const aside = phraseOf("# are still a majority", shareOf(sets, "servers"));
+		return {
+			...narrated(clause, !isAll && isMajority$1(sets) ? aside : null),
+			repeatsAnalysis: true,
+			claims: [...leads, areDown(frame)]
+		};
+	}
+	/** Whether all servers run and their logs are equal as far as the frame has them, which includes their ends. */
+	function haveSameLog(servers) {
+		const cells = ({ log }) => log.map(({ index, term, text }) => [
+			index,
+			term,
+			text
+		]).join();
+		const hasEnd = ({ up, log, lastIndex }) => up && log.at(-1)?.index === lastIndex;
+		return servers.every(hasEnd) && new Set(servers.map(cells)).size === 1;
+	}
+	var idsOf, isAboutSides, problemOf, ableLeader, areDown, stillLeading;
+	var init_outcome = __esmMin((() => {
+		init_caption();
+		init_claims();
+		init_format();
+		init_phrases();
+		init_quorum();
+		init_summary();
+		init_timing();
+		init_wording();
+		idsOf = (all) => all.map(({ id }) => id);
+		/** Whether the sides of the network say who reaches whom. */
+		isAboutSides = ({ protocol, servers, cuts }) => protocol === "raft" && cuts.length === 0 && !servers.some(({ up, paused }) => up && paused);
+		/** The outcome, if it names a problem. */
+		problemOf = (frame) => isAboutSides(frame) ? stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) : null;
+		/** The leader that can commit. */
+		ableLeader = (frame) => leaderOf({
+			...frame,
+			servers: frame.servers.filter(({ id }) => hasMajority(frame, id))
+		});
+		areDown = ({ servers }) => ({
+			type: "process",
+			names: idsOf(servers.filter(({ up }) => !up)),
+			is: "down"
+		});
+		/** Of leaders that have been replaced. */
+		stillLeading = (names) => phraseOf(verb(names, "# still thinks it is leader", "# still think they are leaders"), namesOf$1(names));
+	}));
+	// www/base/engine/causes.ts
+	/** Follows causes back to the event that sent a message. The network may have duplicated the message, and its copies, in between. */
+	function sendingOf(cause, lookup) {
+		for (let seq = cause; seq !== null;) {
+			const earlier = lookup.event(seq);
+			if (earlier?.event.type === "Sent") return earlier;
+			seq = earlier?.event.type === "Delivered" || earlier?.event.type === "Duplicated" ? earlier.cause : null;
+		}
+		return null;
+	}
+	var packetOf;
+	var init_causes = __esmMin((() => {
+		/** The packet that an event is about, found by the event's cause. */
+		packetOf = (cause, lookup) => sendingOf(cause, lookup)?.event.packet ?? null;
+	}));
+	// www/run/explain/stale-answer.ts
+	/** The cause of an old value that a server gave without asking the others. */
+	function staleCause(server, way, { servers, groups }, isItsMajority, clocks = []) {
+		const self = servers.find(({ id }) => id === server);
+		const ahead = servers.filter(({ term }) => term > (self?.term ?? 0));
+		const leader = leaderOf({ servers });
+		const sideOf = (id = "") => groups?.find((group) => group.includes(id));
+		const [side, leadersSide] = [sideOf(server), sideOf(leader?.id)];
+		const isCutOff = side !== void 0 && leadersSide !== void 0 && side !== leadersSide;
+		const successor = leader && ahead.includes(leader) ? leader.id : null;
+		if (way === "stale" || successor === null && !isItsMajority(ahead.map(({ id }) => id))) return {
+			kind: "behind",
+			leader: leader && isCutOff ? leader.id : null
+		};
+		if (way !== "lease") return {
+			kind: "replaced",
+			successor,
+			isCutOff
+		};
+		const aheadUs = clocks.find(({ id }) => id === server)?.clockAheadUs ?? 0;
+		return {
+			kind: "lease",
+			successor,
+			isClockBehind: clocks.some((other) => other.clockAheadUs > aheadUs)
+		};
+	}
+	/** The stale read that a violation is about. `null` if it is about something else, or if the two values do not show it. */
+	function staleAnswerIn({ stale, events }, trace, run, frame) {
+		const read = stale === null ? null : trace.operation(stale);
+		const involved = events.flatMap((seq) => trace.event(seq) ?? []);
+		const last = involved.at(-1);
+		const sent = last && sendingOf(last.event.type === "Sent" ? last.seq : last.cause, trace);
+		const packet = sent?.event.packet;
+		if (!read || !sent || packet?.type !== "Response" || packet.op !== stale || packet.reply.type !== "Done") return null;
+		const { value } = packet.reply;
+		const current = involved.flatMap((event) => valuesTold(event, read.key, trace)).findLast((other) => other !== value);
+		if (current === void 0) return null;
+		const server = serverName(packet.from);
+		const isAlone = read.type === "Read" && sendingOf(sent.cause, trace)?.event.packet.type === "Query";
+		const standing = () => standingIn(run.lanes(sent.atUs, sent.atUs));
+		const isItsMajority = (ids) => isMajority$1(run.majoritiesAt(sent.seq, Uint32Array.from(ids, serverNumber), packet.from));
+		const cause = isAlone ? staleCause(server, read.mode, standing(), isItsMajority, frame.servers) : null;
+		const way = read.type === "Read" ? read.mode : "log";
+		return {
+			client: clientName(packet.to),
+			server,
+			key: read.key,
+			way,
+			value,
+			current,
+			cause
+		};
+	}
+	/** The value of a key that a client learns with this event, if any. */
+	function valuesTold({ event }, key, trace) {
+		if (event.type !== "Returned" || event.outcome.type !== "Ok") return [];
+		const operation = trace.operation(event.op);
+		if (operation?.key !== key) return [];
+		return [isRead(operation) ? event.outcome.value : writtenValue(operation)];
+	}
+	var standingIn;
+	var init_stale_answer = __esmMin((() => {
+		init_causes();
+		init_format();
+		init_operation();
+		init_quorum();
+		standingIn = ({ spans, walls }) => ({
+			servers: [...new Map(spans.map((span) => [span.server, {
+				...span,
+				id: span.server
+			}])).values()],
+			groups: walls.at(-1)?.groups ?? null
+		});
+	}));
+	// www/run/explain/steps/results.ts
+	/** In the order of time. The author's captions are events of the run, so they are not among them. */
+	function stepSentences({ steps, script }) {
+		const sentences = [];
+		const captionsUs = new Set(script.flatMap(({ atUs, command }) => command.type === "say" && command.text !== "" ? atUs : []));
+		for (const { text, kind, result } of steps) {
+			if (!isReported(result)) continue;
+			const { fromUs, toUs } = result;
+			if (fromUs < toUs && !captionsUs.has(fromUs - 1)) {
+				const caption = resultCaption({
+					clauses: [["# …", [{
+						type: "printed",
+						words: text.replace(/^try /, "")
+					}]]],
+					asides: [],
+					isFragment: true
+				});
+				sentences.push({
+					...caption,
+					atUs: fromUs,
+					kind: kind === "wait" ? "waiting" : "running"
+				});
+			}
+			sentences.push(resultSentence(text, result));
+		}
+		return sentences;
+	}
+	function resultSentence(line, result) {
+		let sentence = known$2.get(result);
+		if (sentence) return sentence;
+		const [clauses, [...asides]] = result.phrases;
+		if (result.stopsRun) asides.push(["The run stops at “#”", [{
+			type: "printed",
+			words: line
+		}]]);
+		sentence = {
+			...resultCaption({
+				clauses,
+				asides
+			}),
+			atUs: result.toUs,
+			kind: result.stopsRun ? "stopped" : "result"
+		};
+		known$2.set(result, sentence);
+		return sentence;
+	}
+	/** The sentence at a time. `null` if there is none, or if the author's own words have replaced it. */
+	function stepCaptionAt(scenario, atUs) {
+		const latest = stepSentences(scenario).findLast((one) => one.atUs <= atUs);
+		if (atUs > scenario.endUs) return null;
+		const said = sayLineAt(scenario, atUs);
+		if (latest && latest.atUs >= (said?.atUs ?? 0)) return latest;
+		return said?.phrases ? said : null;
+	}
+	var known$2, isReported;
+	var init_results = __esmMin((() => {
+		init_caption();
+		init_say_lines();
+		/** A figure asks for each result many times. */
+		known$2 = /* @__PURE__ */ new WeakMap();
+		/** Whether the step reports anything. `say`, `note`, `expect`, `start` and `end` do not. */
+		isReported = (result) => result !== null && result.phrases[0].length > 0;
+	}));
+	// www/run/explain/violation-highlight.ts
+	function placeOf$1({ seq, atUs, event }) {
+		return {
+			seq,
+			atUs,
+			name: actorOf(event)
+		};
+	}
+	/** The server or client where an event happened. For a message, its sender. */
+	function actorOf(event) {
+		if ("server" in event) return serverName(event.server);
+		if ("client" in event) return clientName(event.client);
+		if (event.type !== "Sent") return null;
+		const { packet } = event;
+		if ("message" in packet) return serverName(packet.message.from);
+		return packet.type === "Request" || packet.type === "Query" ? clientName(packet.from) : serverName(packet.from);
+	}
+	var highlightOf$1;
+	var init_violation_highlight = __esmMin((() => {
+		init_format();
+		/** The servers, clients, entries, operations and events that are involved in a violation. */
+		highlightOf$1 = ({ names, entries, ops, stale, events }, lookup) => ({
+			names: new Set(names),
+			entries: new Set(entries.map(({ server, index }) => `${server} ${index}`)),
+			ops: new Set(ops),
+			stale,
+			events: new Set(events),
+			places: events.flatMap((seq) => lookup.event(seq) ?? []).map(placeOf$1)
+		});
+	}));
+	// www/run/explain/harm.ts
+	var HEADLINES$1;
+	var init_harm = __esmMin((() => {
+		init_t();
+		/** The harm in plain words, by the property that is violated. */
+		HEADLINES$1 = {
+			ElectionSafety: translatable("Two leaders in one term"),
+			LogMatching: translatable("Two logs contradict each other"),
+			LeaderCompleteness: translatable("A committed entry is lost"),
+			StateMachineSafety: translatable("Two servers commit conflicting entries"),
+			QuorumDurability: translatable("A committed entry is not stored safely"),
+			ReadFreshness: translatable("A read is served from stale state"),
+			ExactlyOnce: translatable("One command takes effect twice"),
+			Progress: translatable("The cluster no longer works"),
+			OneVotePerTerm: translatable("A server votes twice"),
+			MonotonicTerm: translatable("A term decreases"),
+			MonotonicCommit: translatable("A commit index decreases"),
+			LeaderAppendOnly: translatable("A leader removes entries from its log"),
+			Durability: translatable("A server promises what is not on its disk"),
+			ConfigurationOverlap: translatable("Two groups of voters can decide without each other"),
+			Atomicity: translatable("One server commits what another aborts"),
+			Linearizability: translatable("Clients see what no single copy could show")
+		};
+	}));
+	// www/run/explain/stale-sentence.ts
+	/** What a stale read answered, and in a second sentence why. A server that has stopped since then is told in the past tense. */
+	function staleSentence(answer, hasStopped = false) {
+		const { server, key, way, value, current, cause } = answer;
+		const answers = value === null ? phraseOf(hasStopped ? "# found no #" : "# finds no #", named$5(server), verbatim(key)) : phraseOf(hasStopped ? "# answered #" : "# answers #", named$5(server), verbatim(value));
+		const truth = current === null ? phraseOf(cause === null ? "# should be deleted" : "# is already deleted", verbatim(key)) : phraseOf(cause === null ? "# should be #" : "# is already #", verbatim(key), verbatim(current));
+		return {
+			...narrated(phraseOf("#, but #", answers, truth), causeOf$1(hasStopped ? {
+				...answer,
+				cause: null
+			} : answer)),
+			actors: hasStopped ? [] : [server],
+			claims: readClaims(key, cause?.kind === "lease"),
+			way,
+			explainedIn: STALE_ANSWERS[cause?.kind ?? "behind"]
+		};
+	}
+	function causeOf$1({ client, server, key, current, cause }) {
+		const who = named$5(server);
+		switch (cause?.kind) {
+			case void 0: return current === null ? phraseOf("a client was told that # is deleted before # asked", verbatim(key), named$5(client)) : phraseOf("a client was told that # is # before # asked", verbatim(key), verbatim(current), named$5(client));
+			case "behind": return cause.leader === null ? phraseOf("# answers from its own copy, which lacks the newest write", who) : phraseOf("# is cut off from the leader # and answers from its own stale copy", who, named$5(cause.leader));
+			case "replaced": return phraseOf(cause.isCutOff ? "# is cut off and does not know that #" : "# does not know that #", who, replacement(cause.successor));
+			case "lease": return phraseOf(cause.isClockBehind ? "#’s clock is behind, so it still trusts its lease after #" : "# still trusts its lease after #", who, replacement(cause.successor));
+		}
+	}
+	var STALE_ANSWERS, replacement;
+	var init_stale_sentence = __esmMin((() => {
+		init_caption();
+		init_claims();
+		init_phrases();
+		STALE_ANSWERS = {
+			behind: "stale-read",
+			replaced: "read-round",
+			lease: "lease-drift"
+		};
+		replacement = (successor) => successor === null ? phraseOf("it has been replaced") : phraseOf("# has replaced it", named$5(successor));
+	}));
+	// www/run/explain/violation-sentence.ts
+	/**
+	* A violation as the stage tells it. A stale read has its reason in the second sentence. The engine's evidence exists only in English, so
+	* a translation names the property and its harm.
+	*/
+	function violationSentence({ text, names: [name = ""], stale }, servers = [], isTranslated = false) {
+		if (stale === null && isTranslated) return narrated(phraseOf("# is violated: #", phraseOf(name), phraseOf(HEADLINES$1[name.replaceAll(" ", "")])));
+		if (stale === null) return {
+			text,
+			phrases: {
+				clauses: [printed(text)],
+				asides: [],
+				isFragment: true,
+				isNarrated: true
+			}
+		};
+		const hasStopped = servers.some(({ id, up, paused }) => id === stale.server && (!up || paused));
+		return staleSentence({
+			...stale,
+			current: newestValue$1(stale, servers)
+		}, hasStopped);
+	}
+	/**
+	* A violation of Progress that comes from the timeouts, with that cause. `null` for any other violation. The engine's evidence only counts
+	* the leaders, and would replace the sentence that has told the cause until then.
+	*/
+	function timingViolation({ names, text }, frame) {
+		const timing = names[0] === "Progress" && frame.servers.length > 1 ? badTiming(frame.settings) : null;
+		if (timing === null || text.includes("is their leader")) return null;
+		if (timing.doLeadersLast && leaderOf(frame)) return null;
+		const effect = phraseOf(timing.doLeadersLast ? "one election after another fails" : "there is no stable leader");
+		return narrated(phraseOf("# is violated: #", phraseOf("Progress"), effect), timing.cause);
+	}
+	/** Later writes may have replaced the value that the read missed. “x is already 3” then names the one that the picture shows. */
+	function newestValue$1({ key, value, current, cause }, servers) {
+		const [newest] = servers.filter(({ up }) => up).sort((a, b) => b.lastApplied - a.lastApplied);
+		const shown = newest?.state.find((pair) => pair.key === key)?.value;
+		return cause === null || shown === void 0 || shown === value ? current : shown;
+	}
+	var init_violation_sentence = __esmMin((() => {
+		init_caption();
+		init_harm();
+		init_phrases();
+		init_quorum();
+		init_stale_sentence();
+		init_timing();
+		init_wording();
+	}));
+	// www/run/scenario/shown-caption.ts
+	/** The sentence for this moment; `null` if the author has not said anything yet. */
+	function captionOf(frame) {
+		const { said, saidHolds } = frame;
+		if (said === null) return null;
+		return said !== "" && saidHolds !== false ? said : summary(frame);
+	}
+	var init_shown_caption = __esmMin((() => {
+		init_summary();
+	}));
+	// www/base/engine/trace-reader.ts
+	/** Whether the event list shows an event at a level. `isLarge` tells whether the run is that of a large cluster. */
+	function isShownAt(event, level, isLarge = () => false) {
+		const rank = {
+			story: 0,
+			messages: 1,
+			everything: 2
+		};
+		return rank[isRoutine$3(event) && isLarge() ? "messages" : levelOf(event)] <= rank[level];
+	}
+	/** The first level that shows an event. */
+	function levelOf(event) {
+		switch (event.type) {
+			case "TimerFired": return event.timer === "election" ? "story" : "everything";
+			case "ReminderSet":
+			case "ReminderFired":
+			case "TimerSet":
+			case "TimerStopped":
+			case "Written":
+			case "Kept":
+			case "Synced":
+			case "Applied":
+			case "Steered": return "everything";
+			case "Sent":
+			case "Duplicated":
+			case "Delivered":
+			case "Queued": return "messages";
+			case "Lost": return event.because === "suppressed" ? "everything" : "messages";
+			case "Said": return event.text === "" ? "everything" : "story";
+			case "Noted": return levelOfNote(event.note);
+			default: return "story";
+		}
+	}
+	function levelOfNote(note) {
+		switch (note.type) {
+			case "Progress":
+			case "Ignored": return "everything";
+			case "LeaderKnown": return "messages";
+			default: return "story";
+		}
+	}
+	var MOST_CACHED$1, FATE_SEARCH_LIMIT, SEARCH_LIMIT, VOTE_NOTES, TraceReader, isLargeCluster, isRoutine$3;
+	var init_trace_reader = __esmMin((() => {
+		init_engine();
+		init_scenario();
+		/** The number of events that are cached. The oldest chunks are dropped first. */
+		MOST_CACHED$1 = 32768;
+		/** How many events the search for a message's fate reads, from the event that sent it. */
+		FATE_SEARCH_LIMIT = 8e3;
+		/** How many events a search reads per requested event. Without a limit, a long stretch without matching events would block the page. */
+		SEARCH_LIMIT = 100;
+		VOTE_NOTES = [
+			"VoteGranted",
+			"VoteRefused",
+			"VoteCounted"
+		];
+		/** Reads the trace of one branch. History never changes, so a full chunk stays valid. */
+		TraceReader = class {
+			#source;
+			#chunkSize;
+			#chunks = /* @__PURE__ */ new Map();
+			/** The scenario when so many events were known. Each command of the reader adds events. */
+			#known = {
+				events: -1,
+				scenario: NO_SCENARIO
+			};
+			/** Larger chunks are faster for a reader that needs every event. */
+			constructor(source, chunkSize = 16) {
+				this.#source = source;
+				this.#chunkSize = chunkSize;
+			}
+			event(seq) {
+				if (seq < 0) return null;
+				return this.#chunk(Math.floor(seq / this.#chunkSize))[seq % this.#chunkSize] ?? null;
+			}
+			operation(op) {
+				return this.#source.operation(op);
+			}
+			purpose(seq) {
+				return this.#source.messages(seq, 1)[0]?.purpose;
+			}
+			scenario() {
+				const events = this.#source.eventCount();
+				if (events !== this.#known.events) this.#known = {
+					events,
+					scenario: this.#source.scenario()
+				};
+				return this.#known.scenario;
+			}
+			/** The event by which a message arrived or was lost; `null` if it is not known. `seq` is the event that sent the message. */
+			fateOf(message, seq) {
+				for (let at = seq + 1; at < seq + FATE_SEARCH_LIMIT; at++) {
+					const event = this.event(at);
+					if (event === null) return null;
+					const { type } = event.event;
+					if ((type === "Delivered" || type === "Lost") && event.event.message === message) return event;
+				}
+				return null;
+			}
+			/** At most `count` events of a level from `first` up to `seq`, without `seq`, in order. A larger `count` also searches further back. */
+			before(seq, level, count, first = 0) {
+				const found = [];
+				const isLarge = () => isLargeCluster(this.event(0));
+				const last = Math.min(seq, this.#source.eventCount()) - 1;
+				for (let at = last; at >= first && at > last - count * SEARCH_LIMIT && found.length < count; at--) {
+					const event = this.event(at);
+					if (event && isShownAt(event.event, level, isLarge)) found.push(event);
+				}
+				return found.reverse();
+			}
+			/** At most `count` known events of a level, from `seq` on. */
+			from(seq, level, count) {
+				const found = [];
+				const isLarge = () => isLargeCluster(this.event(0));
+				const end = Math.min(this.#source.eventCount(), seq + count * SEARCH_LIMIT);
+				for (let at = seq; at < end && found.length < count; at++) {
+					const event = this.event(at);
+					if (event && isShownAt(event.event, level, isLarge)) found.push(event);
+				}
+				return found;
+			}
+			#chunk(number) {
+				const cached = this.#chunks.get(number);
+				if (cached?.length === this.#chunkSize) return cached;
+				if (cached && cached.length >= this.#source.eventCount() - number * this.#chunkSize) return cached;
+				const chunk = this.#source.events(number * this.#chunkSize, this.#chunkSize);
+				this.#chunks.delete(number);
+				this.#chunks.set(number, chunk);
+				const oldest = this.#chunks.keys().next();
+				if (this.#chunks.size * this.#chunkSize > MOST_CACHED$1 && !oldest.done) this.#chunks.delete(oldest.value);
+				return chunk;
+			}
+		};
+		/** Whether a run that begins with this event has so many servers that its story leaves out what each follower does. */
+		isLargeCluster = (first) => first?.event.type === "Began" && first.event.servers > 9;
+		/** Whether nearly every server has such an event, for each entry or each election. */
+		isRoutine$3 = (event) => event.type === "Committed" || event.type === "Noted" && (VOTE_NOTES.includes(event.note.type) || event.note.type === "Became" && event.note.role === "follower");
+	}));
+	// www/stage/state/event-list.ts
+	/** Inserts an event in the order of the trace, unless the list contains it. */
+	function insert(events, event) {
+		const at = events.findIndex(({ seq }) => seq >= event.seq);
+		if (events[at]?.seq !== event.seq) events.splice(at < 0 ? events.length : at, 0, event);
+	}
+	var PAST_COUNT, FUTURE_COUNT, PLAYING_COUNT, EVENTS_PER_STEP$1, LONGEST_SEARCH, EventListBuilder;
+	var init_event_list = __esmMin((() => {
+		init_trace_reader();
+		/** How many events the list shows while time stands still, before and after the playhead. */
+		PAST_COUNT = 60;
+		FUTURE_COUNT = 20;
+		/** How many events it shows while time runs: as many as fit without scrolling. */
+		PLAYING_COUNT = 14;
+		/** How many events of the trace one step of the search reads. */
+		EVENTS_PER_STEP$1 = 128;
+		/** How far back the search goes, in events. */
+		LONGEST_SEARCH = 1400;
+		EventListBuilder = class {
+			#session;
+			#list = {
+				past: [],
+				future: [],
+				more: {
+					before: false,
+					after: false
+				}
+			};
+			#search = null;
+			/** The event up to which the last search has filled the list. The next search stops there. */
+			#searchedTo = null;
+			/** Whether the run is that of a large cluster. Read once. */
+			#isLargeKnown;
+			#isLarge = () => {
+				this.#isLargeKnown ??= isLargeCluster(this.#session.events(0, 1)[0]);
+				return this.#isLargeKnown;
+			};
+			constructor(session) {
+				this.#session = session;
+			}
+			/** Forgets what was found on another branch. */
+			reset() {
+				this.#search = null;
+				this.#searchedTo = null;
+			}
+			/** The latest events while time runs. The search for them is spread over several frames, so that no frame takes long. */
+			whilePlaying(level, seq, schedule) {
+				if (schedule.isDue("event search")) this.#search = {
+					seq,
+					at: seq,
+					found: []
+				};
+				if (schedule.isDue("event search step")) do
+					this.#searchStep(level);
+				while (this.#search !== null && schedule.updatesAll);
+				return this.#list;
+			}
+			#searchStep(level) {
+				if (this.#search === null) return;
+				const { seq, at, found } = this.#search;
+				const last = this.#searchedTo;
+				const continuesFrom = last !== null && last.level === level && seq >= last.seq ? last.seq : null;
+				const first = continuesFrom ?? Math.max(0, seq - LONGEST_SEARCH);
+				const from = Math.max(first, at - EVENTS_PER_STEP$1);
+				const latest = [...this.#session.events(from, at - from).filter(({ event }) => isShownAt(event, level, this.#isLarge)), ...found].slice(-14);
+				this.#search = {
+					seq,
+					at: from,
+					found: latest
+				};
+				if (latest.length < PLAYING_COUNT && from > first) return;
+				const past = (continuesFrom === null ? latest : [...this.#list.past, ...latest]).slice(-14);
+				this.#list = {
+					past,
+					future: [],
+					more: {
+						before: false,
+						after: false
+					}
+				};
+				this.#searchedTo = {
+					seq,
+					level
+				};
+				this.#search = null;
+			}
+			/** The events around the playhead while time stands still. Contains the selected event and the `evidence` of a violation at every level. */
+			whilePaused({ extraEvents, scene: { level, selection } }, { seq, version }, evidence, trace, reachedUs) {
+				this.reset();
+				const futureCount = FUTURE_COUNT + extraEvents.after;
+				const past = trace.before(seq, level, PAST_COUNT + extraEvents.before);
+				const future = trace.from(seq, level, futureCount).filter(({ atUs }) => atUs <= reachedUs);
+				const first = past[0]?.seq ?? seq;
+				for (const always of [...selection?.type === "event" ? [selection.seq] : [], ...evidence]) {
+					const event = always >= first ? trace.event(always) : null;
+					if (event) insert(event.seq < seq ? past : future, event);
+				}
+				this.#list = {
+					past,
+					future,
+					more: {
+						before: first > 0,
+						after: future.length >= futureCount && seq < version
+					}
+				};
+				return this.#list;
+			}
+		};
+	}));
+	// www/stage/moves/run-moves.ts
+	/** All moves of a run, including those that are ahead of the playhead. */
+	function movesOf(scenario) {
+		let found = cache$2.get(scenario);
+		if (!found) {
+			const { fork, script } = scenario;
+			const past = script.filter(({ atUs, command }, i) => !isWithoutEffect(command) && (!fork || (fork.isTimed ? i < fork.pastCommands : atUs <= fork.atUs)));
+			const length = beginsWithSteps(scenario) ? past.length : startLength(past);
+			found = {
+				start: past.slice(0, length),
+				moves: withGroups([...groupByTime(past.slice(length)), ...typedMoves(scenario)], scenario)
+			};
+			cache$2.set(scenario, found);
+		}
+		return found;
+	}
+	function withGroups(moves, scenario) {
+		const { script } = withIsolationsAsPartitions(scenario);
+		let groups = [];
+		let next = 0;
+		return moves.map((move) => {
+			for (let line = script[next]; line && line.atUs < move.atUs; line = script[++next]) {
+				if (line.command.type === "partition") groups = line.command.groups;
+				if (line.command.type === "heal") groups = [];
+			}
+			return {
+				...move,
+				groups
+			};
+		});
+	}
+	function typedMoves({ fork, steps: all, script }) {
+		const moves = [];
+		let next = 0;
+		for (const { words, firstStep, endStep, fromUs, toUs } of fork?.moves ?? []) {
+			const steps = all.slice(firstStep, endStep).filter(({ kind }) => kind === "action" || kind === "wait");
+			if (fromUs === null || toUs === null || steps.length === 0) continue;
+			const commands = [];
+			let caption = "";
+			for (let line = script[next]; line && line.atUs <= toUs; line = script[++next]) {
+				const { atUs, command } = line;
+				if (atUs < fromUs || command.type === "steer") continue;
+				if (command.type === "say" && !command.condition) caption ||= command.text;
+				if (!isWithoutEffect(command)) commands.push(command);
+			}
+			moves.push({
+				atUs: fromUs,
+				commands,
+				typed: {
+					words,
+					steps,
+					caption,
+					endUs: toUs
+				}
+			});
+		}
+		return moves;
+	}
+	function groupByTime(script) {
+		const moves = [];
+		for (const { atUs, command } of script) {
+			const last = moves.at(-1);
+			if (last?.atUs === atUs) last.commands.push(command);
+			else moves.push({
+				atUs,
+				commands: [command]
+			});
+		}
+		return moves;
+	}
+	/** How many commands set the cluster up. */
+	function startLength(script) {
+		const steered = script.findLastIndex(({ command }) => command.type === "steer") + 1;
+		if (steered > 0) return steered;
+		const atZero = script.filter(({ atUs }) => atUs === 0);
+		const [next, afterNext] = script.slice(atZero.length);
+		if (!next || next.atUs >= SETUP_US || next.atUs === afterNext?.atUs) return atZero.length;
+		const { command } = next;
+		const hasElection = atZero.some((line) => line.command.type === "timeout");
+		const isWrite = command.type === "operation" && command.operation.type === "Put";
+		const isSetup = hasElection ? isWrite : command.type === "timeout";
+		return atZero.length + (isSetup ? 1 : 0);
+	}
+	var SETUP_US, cache$2;
+	var init_run_moves = __esmMin((() => {
+		init_scenario();
+		init_settings$2();
+		init_partition();
+		/** No election timer fires before this time by default, so an earlier `timeout` only chooses the first leader. */
+		SETUP_US = DEFAULTS["election-timeout"].minUs;
+		cache$2 = /* @__PURE__ */ new WeakMap();
+	}));
+	// www/stage/state/move-window.ts
+	/** The periods with messages that tell something new. A heartbeat does not, nor does what a leader keeps sending to a silent follower. */
+	function burstsOf(rows, range, pauseUs) {
+		const bursts = [];
+		const known = /* @__PURE__ */ new Set();
+		for (let row = 0; row < arrowCount(rows); row++) {
+			const arrow = arrowAt(rows, row);
+			const { from, to, kind, term, entries, refused, sentUs, endUs } = arrow;
+			if (isRoutine$4(arrow) || sentUs < range.fromUs || sentUs > range.toUs) continue;
+			const key = `${from} ${to} ${kind} ${term} ${entries} ${refused}`;
+			if (REQUESTS.includes(kind)) known.clear();
+			if (known.has(key)) continue;
+			known.add(key);
+			const last = bursts.at(-1);
+			if (kind === APPEND_REPLY && !refused && sentUs > (last?.toUs ?? 0) + pauseUs / 4) continue;
+			if (last && sentUs <= last.toUs + pauseUs) bursts[bursts.length - 1] = {
+				...last,
+				toUs: Math.max(last.toUs, endUs)
+			};
+			else bursts.push({
+				fromUs: sentUs,
+				toUs: endUs
+			});
+		}
+		return bursts;
+	}
+	function moveWindow(session, scenario, frame, width) {
+		const { atUs, settings } = frame;
+		const { minUs, maxUs } = settingValue(settings, "latency");
+		const flightUs = Math.max(1e3, (minUs + maxUs) / 2);
+		const moveUs = movesOf(scenario).moves.findLast((move) => move.atUs <= atUs)?.atUs ?? 0;
+		const burstsIn = (fromUs, toUs) => burstsOf(session.arrows(fromUs, toUs + 1, atUs), {
+			fromUs,
+			toUs
+		}, FLIGHTS.pause * flightUs);
+		const backUs = FLIGHTS.back * flightUs;
+		let bursts = burstsIn(Math.max(moveUs, atUs - backUs), atUs);
+		if (bursts.length === 0 && atUs - backUs > moveUs) {
+			const aftermathUs = Math.max(backUs, AFTERMATH_TIMEOUTS * longest(frame, "election-timeout"));
+			bursts = burstsIn(moveUs, Math.min(atUs, moveUs + aftermathUs));
+		}
+		const used = 1 - MARGIN$3.before - MARGIN$3.after;
+		const longestUs = flightUs * Math.max(FLIGHTS.shortest, width / LEAST_FLIGHT);
+		const around = (fromUs, lengthUs) => clampWindow(Math.round(fromUs - MARGIN$3.before * lengthUs), Math.round(fromUs + (1 - MARGIN$3.before) * lengthUs));
+		const last = bursts.at(-1);
+		if (!last) return around(moveUs, longestUs);
+		const fromUs = [moveUs, ...bursts.map((burst) => burst.fromUs)].find((us) => last.toUs - us <= used * longestUs);
+		if (fromUs === void 0) {
+			const pageUs = used * longestUs;
+			return around(last.fromUs + Math.floor((Math.min(atUs, last.toUs - pageUs / 2) - last.fromUs) / pageUs) * pageUs, longestUs);
+		}
+		let lengthUs = FLIGHTS.shortest * flightUs;
+		while (used * lengthUs < last.toUs - fromUs) lengthUs *= GROWTH$1;
+		return around(fromUs, Math.min(lengthUs, longestUs));
+	}
+	var LEAST_FLIGHT, FLIGHTS, AFTERMATH_TIMEOUTS, GROWTH$1, MARGIN$3, REQUESTS;
+	var init_move_window = __esmMin((() => {
+		init_settings$1();
+		init_geometry();
+		init_engine();
+		init_run_moves();
+		init_narration$1();
+		/** A message needs this many pixels for its label. */
+		LEAST_FLIGHT = 26;
+		/** The shortest window, the pause that ends a burst and how far to look back, as multiples of a message's delay. */
+		FLIGHTS = {
+			shortest: 5,
+			pause: 2,
+			back: 150
+		};
+		/** What a move causes is looked for during this many election timeouts. */
+		AFTERMATH_TIMEOUTS = 4;
+		/** A window grows in steps of this factor, so that it holds still while a burst goes on. */
+		GROWTH$1 = 1.3;
+		/** The share of the window before the move, and after its last message. */
+		MARGIN$3 = {
+			before: .1,
+			after: .08
+		};
+		REQUESTS = [KINDS.indexOf("Request"), KINDS.indexOf("Query")];
+	}));
+	// www/run/explain/written-stories.ts
+	/** The steps of a built-in scenario that ends at this time, if they are written by hand. */
+	function writtenSteps(scenario, endUs) {
+		const narration = STORIES.get(scenario);
+		return narration ? stepsOf(narration, endUs) : openingSteps(scenario, endUs);
+	}
+	var FIVE_SERVERS, THREE, VALUES_OF_THREE, C1_WAITS, SENT_TWICE, STORIES;
+	var init_written_stories = __esmMin((() => {
+		init_caption();
+		init_claims();
+		init_opening();
+		init_phrases();
+		init_wording();
+		FIVE_SERVERS = [
+			{
+				atUs: 0,
+				...narrated(phraseOf("Five servers keep the same data, so that two may crash and nothing is lost"), phraseOf("Raft is how they agree on each change"))
+			},
+			{
+				atUs: 1e3,
+				names: ["clients"],
+				...narrated(phraseOf("# is a client. It will ask for a change", named$5("C1"))),
+				claims: [mentions$1("C1")]
+			},
+			{
+				atUs: 2e3,
+				...narrated(phraseOf("Each server keeps a log: the list of all changes, in order"))
+			},
+			{
+				atUs: 3e3,
+				names: ["timers"],
+				...narrated(phraseOf("One server must lead and decide that order"), phraseOf("Each ring is a timer, set at random"))
+			},
+			{
+				atUs: 206283,
+				...narrated(phraseOf("#’s timer ran out first. It is now a candidate and asks for votes", named$5("S3"))),
+				claims: hasRole(LEADER, "candidate")
+			},
+			{
+				atUs: 226e3,
+				names: ["terms"],
+				...narrated(phraseOf("An election begins a term: a numbered period with at most one leader"), phraseOf("Each server votes once per term")),
+				claims: [{
+					type: "term",
+					names: ALL,
+					term: 1
+				}, {
+					type: "votedFor",
+					names: FOLLOWERS,
+					candidate: "S3"
+				}]
+			},
+			{
+				atUs: 236165,
+				...narrated(phraseOf("# has a majority of the votes, so it leads term #", named$5("S3"), termOf$1(1)), phraseOf("Its first log entry, #, changes nothing", entryName("no-op"))),
+				claims: [
+					...hasRole(LEADER, "leader", 1),
+					{
+						type: "votes",
+						names: LEADER,
+						count: 3
+					},
+					{
+						type: "entry",
+						names: LEADER,
+						index: 1,
+						is: "present"
+					},
+					mentions$1(...FOLLOWERS)
+				]
+			},
+			{
+				atUs: 341e3,
+				...narrated(phraseOf("The leader sends heartbeats, which reset the timers")),
+				claims: [...hasRole(LEADER, "leader"), mentions$1(...FOLLOWERS)]
+			},
+			{
+				atUs: 604e3,
+				...narrated(phraseOf("# asks the leader to store #", named$5("C1"), verbatim("x=10"))),
+				claims: [{
+					type: "client",
+					names: ["C1"],
+					is: "waiting"
+				}, ...hasRole(LEADER, "leader")]
+			},
+			{
+				atUs: 610534,
+				...narrated(phraseOf("# adds # to its log and sends it out", named$5("S3"), verbatim("x=10")), phraseOf("One copy is not safe yet")),
+				claims: [entry(2, LEADER, "open"), {
+					type: "lacks",
+					names: FOLLOWERS,
+					index: 2
+				}]
+			},
+			{
+				atUs: 622774,
+				...narrated(phraseOf("The others add it too and reply")),
+				claims: [entry(2, LEADER, "open"), mentions$1(...FOLLOWERS)]
+			},
+			{
+				atUs: 636709,
+				names: ["commits"],
+				...narrated(phraseOf("A majority has #, so it is committed: safe for good", verbatim("x=10")), phraseOf("If two servers crash, a third still has it")),
+				claims: [entry(2, LEADER, "committed"), entry(2, FOLLOWERS, "present")]
+			},
+			{
+				atUs: 705e3,
+				...narrated(phraseOf("All five logs agree. Now crash the leader")),
+				claims: [
+					{
+						type: "sameLogs",
+						names: ALL
+					},
+					entry(2, ALL, "committed"),
+					{
+						type: "client",
+						names: ["C1"],
+						is: "ok"
+					}
+				]
+			}
+		];
+		THREE = [
+			"S1",
+			"S2",
+			"S3"
+		];
+		VALUES_OF_THREE = {
+			...VALUES$1,
+			names: THREE
+		};
+		C1_WAITS = {
+			type: "client",
+			names: ["C1"],
+			is: "waiting"
+		};
+		/** Automatic narration would tell each round of the election and of both writes before the retry. */
+		SENT_TWICE = [
+			{
+				atUs: 0,
+				...narrated(phraseOf("Three servers elect a leader")),
+				claims: [mentions$1(...THREE)]
+			},
+			{
+				atUs: 3e5,
+				...narrated(phraseOf("The link from the leader to # is cut", named$5("C1"))),
+				claims: [...hasRole(["S1"], "leader"), mentions$1("C1")]
+			},
+			{
+				atUs: 4e5,
+				...narrated(phraseOf("# asks the leader to store #", named$5("C1"), verbatim("x=1"))),
+				claims: [C1_WAITS, mentions$1(...THREE)]
+			},
+			{
+				atUs: 439399,
+				...narrated(phraseOf("# is committed, but the answer to # is lost", verbatim("x=1"), named$5("C1"))),
+				claims: [entry(2, ["S1"], "committed"), C1_WAITS]
+			},
+			{
+				atUs: 5e5,
+				...narrated(phraseOf("Meanwhile # reads x, and then changes it to 2", named$5("C2"))),
+				claims: [VALUES_OF_THREE, mentions$1("C2")]
+			},
+			{
+				atUs: 7e5,
+				...narrated(phraseOf("The link works again, and # sends the same request again", named$5("C1"))),
+				claims: [VALUES_OF_THREE, C1_WAITS]
+			},
+			{
+				atUs: 872739,
+				...narrated(phraseOf("# is in the log twice, but x is still 2", verbatim("x=1")), phraseOf("Servers skip a repeated serial number")),
+				claims: [
+					VALUES_OF_THREE,
+					entry(2, ["S1"], "committed"),
+					entry(4, ["S1"], "committed"),
+					mentions$1("C1")
+				]
+			},
+			{
+				atUs: 1147395,
+				...narrated(phraseOf("# reads 2. Applying # again would have undone its write", named$5("C2"), verbatim("x=1"))),
+				claims: [VALUES_OF_THREE, mentions$1("C2")]
+			}
+		];
+		STORIES = /* @__PURE__ */ new Map([["five-servers", {
+			moments: FIVE_SERVERS,
+			kind: "opening",
+			lookSeconds: 0
+		}], ["once", {
+			moments: SENT_TWICE,
+			kind: "caption",
+			lookSeconds: 1
+		}]]);
+	}));
+	// www/stage/state/narration-builder.ts
+	/** Playback does not skip ahead to a client's much later timeout. Until then, the stage describes the current state. */
+	function withLulls(steps, frame) {
+		const settlingUs = SETTLING_HEARTBEATS * longest(frame, "heartbeat");
+		return steps.flatMap((step, i) => {
+			const settledUs = step.atUs + settlingUs;
+			if (steps[i + 1]?.kind !== "gaveUp" || step.untilUs < settledUs + settlingUs) return step;
+			return [{
+				...step,
+				untilUs: settledUs
+			}, outcomeAfter(step, settledUs, step.untilUs)];
+		});
+	}
+	/** The step at the playhead, with a sentence that is true there. */
+	function asOfNow(step, frame, { changedUs, start }) {
+		const hasExpired = frame.atUs >= (step.expiresUs ?? 1e400);
+		if (step.kind === "outcome" && step.untilUs > step.atUs) return {
+			...step,
+			...outcome$1(frame)
+		};
+		const asOutcome = () => ({
+			...step,
+			explainedIn: void 0,
+			way: void 0,
+			...outcome$1(frame, changedUs <= frame.atUs)
+		});
+		const isResumed = step.kind === "start" && start.seq > 0;
+		if (step.kind === "outcome" || hasExpired || isResumed) return asOutcome();
+		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
+		if (step.kind !== "opening" && frame.seq > step.seq + 1e3 && frame.atUs > (frame.scenarioEndUs ?? 0)) return {
+			...asOutcome(),
+			expiresUs: frame.atUs
+		};
+		return {
+			...step,
+			claims: [...step.claims, mentions$1(...[...frame.servers, ...frame.clients].map(({ id }) => id))]
+		};
+	}
+	function nextStride(atUs, frame) {
+		const strideUs = STRIDE * longest(frame, "heartbeat");
+		return Math.ceil(Math.max(atUs, 1) / strideUs) * strideUs;
+	}
+	/** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
+	function readAhead(teller, session, frame, events) {
+		const { atUs, seq } = frame;
+		const scenarioEndUs = isEndless(frame) ? null : frame.scenarioEndUs;
+		const lastSeq = teller.seq + events;
+		for (;;) {
+			const wantedUs = scenarioEndUs ?? Math.max(calmUs(teller, frame), nextStride(atUs + longest(frame, "heartbeat"), frame));
+			const knowsEnough = scenarioEndUs === null ? (teller.steps.at(-12)?.atUs ?? 0) > atUs : teller.seq > seq + AHEAD_EVENTS;
+			const { knownUs } = teller;
+			if (knownUs >= wantedUs || knowsEnough) return false;
+			if (teller.seq >= lastSeq) return true;
+			const toUs = Math.min(wantedUs, knownUs + SLICE_US);
+			teller.readOn(Math.min(toUs, session.lookAhead(toUs, BUDGET_MS$1)), lastSeq - teller.seq);
+			if (teller.knownUs === knownUs) return false;
+		}
+	}
+	/** If nothing is to be told until this time, no election and no client's timeout is still to come. */
+	function calmUs({ steps, commandedUs }, frame) {
+		const waitUs = Math.min(longest(frame, "client-timeout"), LONGEST_WAIT_US);
+		return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, "election-timeout") + waitUs;
+	}
+	function nextRest(steps, commandedUs, frame) {
+		const rests = steps.filter(({ atUs }) => atUs >= commandedUs).filter(({ kind }, i) => kind === "outcome" || (i + 1) % MOST_STEPS === 0);
+		const next = rests.find(({ atUs }) => atUs > frame.atUs);
+		const last = rests.at(-1);
+		if (next || last?.kind !== "outcome") return next?.atUs ?? null;
+		const everyUs = HEARTBEATS * longest(frame, "heartbeat");
+		return frame.atUs + everyUs - (frame.atUs - last.atUs) % everyUs;
+	}
+	/** The frame with which the narration of a long run begins: so many events before `beforeSeq`. */
+	function earlierFrame(session, { scenarioEndUs }, events = PAST_EVENTS, beforeSeq = session.seq()) {
+		const [seq, atUs] = [session.seq(), session.atUs()];
+		const fromUs = beforeSeq > 2 * events ? session.events(beforeSeq - events, 1)[0]?.atUs : void 0;
+		if (fromUs === void 0) return void 0;
+		const earlier = atUs >= (scenarioEndUs ?? 1e400) && !session.isOver() ? session.copy() : session;
+		earlier.seek(Math.max(0, fromUs - 1));
+		const frame = earlier.frame(0, PAST_ENTRIES, true);
+		if (earlier !== session) {
+			earlier.free();
+			return frame;
+		}
+		session.seek(atUs);
+		while (session.seq() > seq) session.stepBack();
+		return frame;
+	}
+	var BUDGET_MS$1, BUDGET_EVENTS, SLICE_US, AHEAD_EVENTS, PAST_EVENTS, PAST_ENTRIES, SETTLING_US$1, SETTLING_HEARTBEATS, MOST_STEPS, HEARTBEATS, STRIDE, LONGEST_EVENTS, NarrationBuilder, isEndless, LONGEST_WAIT_US;
+	var init_narration_builder = __esmMin((() => {
+		init_claims();
+		init_opening();
+		init_outcome();
+		init_written_stories();
+		init_fresh_run();
+		init_narration$1();
+		init_pace();
+		/**
+		* How long the engine may look ahead within one frame of the page, and how many events the narration reads then. The frame that answers
+		* a command has other work too.
+		*/
+		BUDGET_MS$1 = 8;
+		BUDGET_EVENTS = {
+			answering: 100,
+			playing: 500,
+			paused: 2500
+		};
+		/** The engine looks ahead in slices of this length, so that it simulates little more than the narration reads. */
+		SLICE_US = 1e6;
+		/** The narration of a scenario with an end is read this many events ahead of the playhead. */
+		AHEAD_EVENTS = 2e4;
+		/** The narration of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
+		PAST_EVENTS = 1e3;
+		/** How many entries at the end of the logs such a narration knows. */
+		PAST_ENTRIES = 16;
+		/** The logs get this much time after the last step to become equal. */
+		SETTLING_US$1 = [1e3, 1e6];
+		/** After a step, all servers usually know of its result within this many heartbeats. */
+		SETTLING_HEARTBEATS = 2.5;
+		/** A run that never calms down stands still after this many steps. */
+		MOST_STEPS = 12;
+		/** Where there is nothing more to tell, *Continue* shows this many heartbeats, one each second. */
+		HEARTBEATS = 4;
+		/** A stage that runs on reads ahead by this many heartbeats at once. */
+		STRIDE = 10;
+		/** An endless narration starts afresh after this many events, so that its cost does not grow. */
+		LONGEST_EVENTS = 2e4;
+		NarrationBuilder = class {
+			#narrator;
+			#branch = -1;
+			#text = "";
+			#teller = null;
+			/** The steps that have been read, and the outcome if nothing follows them. */
+			#steps = [];
+			#pace = [];
+			#options = {};
+			/** `narrator` returns `null` while that code is loading. */
+			constructor(narrator) {
+				this.#narrator = narrator;
+			}
+			/** The narration at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
+			build(session, frame, text, options = {}) {
+				const { playing, builtIn, runsOn, omitsClients } = options;
+				const before = this.#options;
+				if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients) this.#teller = null;
+				this.#options = options;
+				const Teller = this.#narrator();
+				if (Teller === null) return withoutNarrator(frame, text, options, outcome$1(frame));
+				const teller = this.#tellerFor(Teller, session, frame, text);
+				const knownUs = teller.knownUs;
+				const mode = !playing ? "paused" : this.#steps.length === 0 ? "answering" : "playing";
+				const isReading = readAhead(teller, session, frame, BUDGET_EVENTS[mode]);
+				if (teller.knownUs > knownUs || this.#steps.length === 0) this.#arrange(teller, frame);
+				const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
+				const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
+				const steps = this.#steps.map((step, i) => i === at ? asOfNow(step, frame, teller) : step);
+				const failover = options.tellsFailover && steps[at]?.kind === "outcome" && teller.failoverIn(frame, session);
+				if (failover && steps[at]) steps[at] = {
+					...steps[at],
+					repeatsAnalysis: false,
+					...failover
+				};
+				if (omitsClients && steps[at]) steps[at] = {
+					...steps[at],
+					unnamed: ["clients"]
+				};
+				if (text === "raft 1\ntitle Your run: five servers\nservers 5\nclients 1\nseed 1\nset storage write-first\nset client-retry never\nset client-window 100\n@0ms  timeout S3\n@70ms C1 put x=1 via S3\n" && frame.atUs >= 2e5 && steps[at]) steps[at] = {
+					...steps[at],
+					...outcome$1(frame),
+					kind: "outcome",
+					...INVITATION
+				};
+				const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
+				return {
+					steps,
+					at,
+					pace: this.#pace,
+					restUs,
+					isReading,
+					flights: teller.flights
+				};
+			}
+			/** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
+			#tellerFor(Teller, session, frame, text) {
+				const { branch, seq, atUs } = frame;
+				const teller = this.#teller;
+				const isNear = teller && teller.start.atUs <= atUs && seq < teller.seq + 2e3;
+				const isLong = teller && isEndless(frame) && seq > teller.start.seq + LONGEST_EVENTS;
+				if (isNear && !isLong && teller instanceof Teller && branch === this.#branch && text === this.#text) return teller;
+				this.#branch = branch;
+				this.#text = text;
+				this.#teller = new Teller(session, earlierFrame(session, frame), this.#options.omitsClients);
+				this.#teller.readOn(atUs);
+				this.#steps = [];
+				return this.#teller;
+			}
+			#arrange(teller, frame) {
+				const { steps, flights, changedUs, commandedUs, knownUs } = teller;
+				const last = steps.at(-1);
+				const endUs = frame.scenarioEndUs ?? -1;
+				const idleSpeed = idleSpeedOf(frame, this.#options);
+				const written = writtenSteps(this.#options.builtIn ?? "", endUs);
+				if (!last || written || Math.max(changedUs, last.atUs) <= endUs) {
+					this.#steps = written ?? steps.map((step) => ({
+						...step,
+						untilUs: Math.min(step.untilUs, endUs)
+					}));
+					this.#pace = paceOf(written ? {
+						steps: splitAtFirstPicture(written),
+						flights: []
+					} : {
+						steps: this.#steps,
+						flights
+					}, knownUs >= endUs ? idleSpeed : void 0);
+					return;
+				}
+				const isCalm = knownUs >= calmUs(teller, frame);
+				const [least, most] = SETTLING_US$1;
+				const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
+				const settlingUs = this.#options.runsOn && changedUs - toldUs > most ? longest(frame, "heartbeat") : Math.max(changedUs - toldUs, least);
+				const atUs = toldUs + (isCalm ? Math.min(settlingUs, most) : least);
+				let told = [...steps.slice(0, -1), {
+					...last,
+					untilUs: atUs
+				}];
+				if (this.#options.runsOn) told = withLulls(told, frame);
+				this.#steps = isCalm ? [...told, outcomeAfter(last, atUs, atUs)] : told;
+				this.#pace = paceOf({
+					steps: told,
+					flights
+				}, isCalm ? idleSpeed : void 0);
+				if (this.#options.runsOn) this.#pace = withPromptEffects(this.#pace, told);
+			}
+		};
+		/** Whether the scenario has no end, or the run has gone past it. */
+		isEndless = (frame) => frame.scenarioEndUs === null || hasEnded(frame) && !frame.ended;
+		/** Nobody waits for a client that tries longer than this. */
+		LONGEST_WAIT_US = 1e7;
+	}));
+	// www/run/explain/placed-entries.ts
+	/** Like {@link entriesAt}, for the entries that the event removes. Only acknowledged writes are struck out in red. */
+	function entriesRemovedAt(session, seq, server, from, through) {
+		const acknowledged = acknowledgedAmong(session.logAt(seq, server, from, through - from + 1), session, session.events(seq, 1)[0]);
+		return entriesAt(session, seq, server, from, through).map((entry) => ({
+			...entry,
+			isHarmless: !acknowledged.some(({ index }) => index === entry.index)
+		}));
+	}
+	/** The entries that hold a write whose client has been told that it is done. A retry that succeeded with another entry does not count. */
+	function acknowledgedAmong(cells, session, { seq, atUs }) {
+		const writes = cells.filter(({ operation }) => operation && !isRead(operation));
+		if (writes.length === 0) return [];
+		const committed = writes.filter(({ index, term }) => session.wasCommittedAt(seq, index, term));
+		const answersEarly = hasCommand(session.scenario(), (command) => command.type === "operation" && command.operation.type === "LeaderWrite");
+		if (committed.length === 0 && !answersEarly) return [];
+		const answered = session.lanes(0, atUs).ops.filter((op) => op.outcome === "ok" && (op.returnedUs ?? 0) <= atUs && !isRead(op.operation));
+		return writes.filter((cell) => answered.some(({ operation }) => operation.key === cell.operation?.key && writtenValue(operation) === writtenValue(cell.operation) && (operation.type === "LeaderWrite" || committed.includes(cell))));
+	}
+	var entriesAt;
+	var init_placed_entries = __esmMin((() => {
+		init_scenario();
+		init_operation();
+		/** The entries of a server just before an event, as sentences name them. */
+		entriesAt = (session, seq, server, from, through) => session.logAt(seq, server, from, through - from + 1).map((cell) => {
+			const { index, term, kind, text } = cell;
+			if (isInitialEntry(cell)) return {
+				index,
+				term,
+				text: `entry ${index}`
+			};
+			return {
+				index,
+				term,
+				text: kind === "configuration" ? "a configuration" : text
+			};
+		});
+	}));
+	// www/stage/state/overwritten.ts
+	function removedAfter(afterUs, session, frame) {
+		const latest = /* @__PURE__ */ new Map();
+		for (const { kind, server, seq, atUs } of session.lanes(Math.max(0, afterUs), frame.atUs + 1).marks) if (kind === "truncated" && server && atUs > afterUs && seq < frame.seq) latest.set(server, seq);
+		return [...latest].flatMap(([server, seq]) => {
+			const event = session.events(seq, 1)[0]?.event;
+			if (event?.type !== "Noted" || event.note.type !== "Truncated") return [];
+			const { from, through } = event.note;
+			return entriesRemovedAt(session, seq, event.server, from, through).map((entry) => ({
+				...entry,
+				server
+			}));
+		});
+	}
+	var OverwrittenEntries;
+	var init_overwritten = __esmMin((() => {
+		init_scenario();
+		init_placed_entries();
+		OverwrittenEntries = class {
+			#key = "";
+			#entries = [];
+			/** What each server has removed last. `revision` changes with the scenario. */
+			at(session, frame, { script }, revision) {
+				let commandUs = -1;
+				for (const { atUs, command } of script) if (atUs <= frame.atUs && !isWithoutEffect(command) && command.type !== "steer") commandUs = Math.max(commandUs, atUs);
+				const key = [
+					revision,
+					frame.branch,
+					commandUs,
+					...frame.servers.map(({ lastTerm }) => lastTerm)
+				].join();
+				if (key !== this.#key) this.#entries = removedAfter(commandUs, session, frame);
+				this.#key = key;
+				return this.#entries;
+			}
+		};
+	}));
+	// www/stage/state/own-narration.ts
+	/** A paused figure that is silent or a storyboard needs nothing of the automatic narration, which takes a third of the time of a rerun. */
+	function needsNoNarration(state) {
+		const { narration, playing } = state.scene;
+		const plan = slots.authored?.(state)?.plan;
+		return plan !== void 0 && (narration === "none" || plan.form.kind === "stills") && !playing;
+	}
+	/** As much of the automatic narration as the scene and Next leave. */
+	function shownNarration(automatic, state, frame, scenario) {
+		const { scene } = state;
+		if (!advancesToSentence(state)) return hasOwnNarration(scene) ? ownNarration(automatic, frame, scenario, scene) : automatic;
+		const narration = scene.stops === "all" && !hasOwnNarration(scene) ? withoutReplacedResults(automatic) : ownNarration(automatic, frame, scenario, scene);
+		return hasSteps(scenario) ? betweenStops(narration, scene) : narration;
+	}
+	/** Whether Next is playing in a figure with the author's sentences. On the way to the next one, automatic ones would only hold the reader up. */
+	function advancesToSentence(state) {
+		const figure = slots.authored?.(state);
+		return state.scene.playing && figure?.isAdvancing === true && figure.plan.stops.some(({ isSaid }) => isSaid);
+	}
+	/** With `stops: all`, Next keeps the automatic sentences, but does not wait at a result that the author's sentence replaces. */
+	function withoutReplacedResults(narration) {
+		const saidUs = new Set(narration.steps.filter(({ kind }) => kind === "caption").map(({ atUs }) => atUs));
+		const pace = narration.pace.map((one) => saidUs.has(one.fromUs + 1) ? {
+			...one,
+			speed: 1e400
+		} : one);
+		return {
+			...narration,
+			pace
+		};
+	}
+	/** A `say` among steps is about the picture at its stop, so it goes when that moves. Only with `stops: all` do the steps speak on the way. */
+	function betweenStops(narration, { stops }) {
+		const step = narration.steps[narration.at];
+		if (!step || stops === "all" && step.kind !== "caption") return narration;
+		return {
+			...narration,
+			isOwn: true,
+			steps: narration.steps.with(narration.at, {
+				...step,
+				...NO_CAPTION,
+				claims: []
+			})
+		};
+	}
+	/** Replaces the automatic narration. Only its important messages and its claims about the author's sentences are kept. */
+	function ownNarration(automatic, frame, scenario, scene) {
+		const isSilent = scene.narration === "none";
+		const { fromUs, toUs } = scene.clip ?? {
+			fromUs: 0,
+			toUs: frame.scenarioEndUs ?? 1e400
+		};
+		const sentences = /* @__PURE__ */ new Map([[0, ""]]);
+		if (!isSilent) for (const { atUs, text } of sayLines(scenario)) sentences.set(atUs, text);
+		const stop = isSilent ? void 0 : automatic.steps.find(({ kind }) => kind === "stopped");
+		if (stop) sentences.set(stop.atUs, stop.text);
+		const times = [...sentences.keys()];
+		const at = times.findLastIndex((atUs) => atUs <= frame.atUs);
+		const current = isSilent || frame.saidHolds === false ? { text: "" } : shownCaption(scenario, frame);
+		const steps = [...sentences].map(([atUs, text], i) => {
+			if (atUs === stop?.atUs) return stop;
+			const told = i === at && current.text !== "" ? automatic.steps.find((one) => one.kind === "caption" && one.atUs === atUs) : void 0;
+			return {
+				seq: i,
+				kind: "caption",
+				atUs,
+				untilUs: times[i + 1] ?? toUs,
+				...i === at ? current : { text },
+				aside: null,
+				claims: told?.claims ?? []
+			};
+		});
+		const own = {
+			...automatic,
+			steps,
+			at,
+			restUs: null,
+			isOwn: true
+		};
+		if (hasSteps(scenario)) return {
+			...own,
+			pace: paceWithoutResults(automatic, isSilent)
+		};
+		const reading = steps.map(({ atUs, untilUs, text }) => {
+			const shownUs = Math.min(untilUs, toUs) - Math.max(atUs, fromUs);
+			return {
+				fromUs: atUs,
+				speed: shownUs > 0 ? shownUs / 1e6 / readingSeconds(text) : 1e400
+			};
+		});
+		const motion = motionPace(automatic.flights ?? [], scenario, (toUs - fromUs) / 1e6);
+		return {
+			...own,
+			pace: slowerOf(motion, reading)
+		};
+	}
+	/** Steps have no timers to watch. They keep their own pace, without the time to read what is not shown. */
+	function paceWithoutResults({ steps, flights = [] }, isSilent) {
+		return paceOf({
+			steps: steps.map((step) => step.kind === "caption" && !isSilent ? step : {
+				...step,
+				...NO_CAPTION
+			}),
+			flights
+		});
+	}
+	/** `length` is that of the clip, in simulated seconds. */
+	function motionPace(flights, { settings }, length) {
+		const even = Math.min(settingValue(settings, "election-timeout").maxUs / 1e6 / TIMEOUT_S, length / CLIP_S.least);
+		const slowest = Math.max(even / MOST_SLOWDOWN, Number.isFinite(length) ? length / CLIP_S.most : 0, 1e-6);
+		const from = (fromUs, speed) => ({
+			fromUs,
+			speed: Math.max(slowest, Math.min(speed, even))
+		});
+		const pace = [from(0, even)];
+		let busyUntilUs = 0;
+		for (const { sentUs, arrivesUs } of flights) {
+			if (arrivesUs <= busyUntilUs) continue;
+			pace.push(from(Math.max(sentUs, busyUntilUs), (arrivesUs - sentUs) / 1e6 / CROSSING_S), from(arrivesUs, even));
+			busyUntilUs = arrivesUs;
+		}
+		return pace;
+	}
+	/** At each moment, the lowest speed of these paces. */
+	function slowerOf(...paces) {
+		const changes = paces.flatMap((pace, which) => pace.map((stretch) => ({
+			...stretch,
+			which
+		})));
+		const speeds = paces.map(() => 1e400);
+		const slower = [];
+		for (const { fromUs, speed, which } of changes.sort((a, b) => a.fromUs - b.fromUs)) {
+			speeds[which] = speed;
+			slower.push({
+				fromUs,
+				speed: Math.min(...speeds)
+			});
+		}
+		return slower;
+	}
+	var TIMEOUT_S, CROSSING_S, CLIP_S, MOST_SLOWDOWN, NO_NARRATION;
+	var init_own_narration = __esmMin((() => {
+		init_scenario();
+		init_settings$1();
+		init_caption();
+		init_say_lines();
+		init_scene();
+		init_pace();
+		init_slots();
+		/** How many seconds it takes to watch the longest election timeout, and an important message. */
+		TIMEOUT_S = 4;
+		CROSSING_S = .7;
+		/** Apart from reading, a clip lasts at least and at most this many seconds. */
+		CLIP_S = {
+			least: 3,
+			most: 40
+		};
+		/** On a very fast network, full slow motion would look like a frozen picture. */
+		MOST_SLOWDOWN = 50;
+		NO_NARRATION = {
+			steps: [],
+			at: 0,
+			pace: [],
+			restUs: null,
+			isReading: false
+		};
+	}));
+	// www/stage/state/view-details.ts
+	var view_details_exports = /* @__PURE__ */ __exportAll({
+		EventListBuilder: () => EventListBuilder,
+		NO_NARRATION: () => NO_NARRATION,
+		NarrationBuilder: () => NarrationBuilder,
+		OverwrittenEntries: () => OverwrittenEntries,
+		captionOf: () => captionOf,
+		highlightOf: () => highlightOf$1,
+		moveWindow: () => moveWindow,
+		needsNoNarration: () => needsNoNarration,
+		outcome: () => outcome$1,
+		shownNarration: () => shownNarration,
+		staleAnswerIn: () => staleAnswerIn,
+		stepCaptionAt: () => stepCaptionAt,
+		timingViolation: () => timingViolation,
+		violationSentence: () => violationSentence
+	});
+	var init_view_details = __esmMin((() => {
+		init_outcome();
+		init_stale_answer();
+		init_results();
+		init_violation_highlight();
+		init_violation_sentence();
+		init_shown_caption();
+		init_event_list();
+		init_move_window();
+		init_narration_builder();
+		init_overwritten();
+		init_own_narration();
+	}));
+	// www/stage/state/view-details-code.ts
+	var VIEW_DETAILS;
+	var init_view_details_code = __esmMin((() => {
+		init_lazy();
+		init_preload_helper();
+		VIEW_DETAILS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_view_details(), view_details_exports)), void 0, {}.url));
+	}));
+	// www/stage/state/sentence.ts
+	/** A sentence about any frame, with the author's names and the colours of its terms. */
+	function worded(said, frame, ui) {
+		const { phrases, kind } = said;
+		const [text, aside] = captionRuns(ui, said);
+		const runs = phrases?.isNarrated && kind === "caption" ? [] : [
+			...text,
+			{ text: " " },
+			...aside
+		];
+		return {
+			...said,
+			...!phrases && frame.saidAbout && said.text === frame.said && { about: frame.saidAbout },
+			...phrases && isResult(said) && { headline: captionText(ui, {
+				text: "",
+				phrases: {
+					...phrases,
+					clauses: phrases.clauses.slice(0, 1),
+					asides: []
+				}
+			}) },
+			text: plainText(text),
+			aside: plainText(aside) || null,
+			colours: coloursOf(runs, frame, phrases?.isNarrated ? said.claims ?? [] : null)
+		};
+	}
+	/** A step's result has its details on a new line. */
+	function withHeadline(sentence) {
+		const text = withAside(sentence);
+		const { headline = text } = sentence;
+		return headline === text ? text : `${headline}\n${text.slice(headline.length).trim()}`;
+	}
+	/** Why the run cannot go on, a new violation, or else the current step of the story. */
+	function chooseSentence({ narration, violation, frame, ui }) {
+		if (frame.live && frame.limit !== null) return {
+			text: frame.limit,
+			isBad: true
+		};
+		const opening = narration?.isOwn || frame.atUs > (frame.scenarioEndUs ?? -1) ? void 0 : ui.appearance?.opening;
+		const step = opening === void 0 ? narration?.steps[narration.at] : narration?.steps.findLast(({ kind }, i) => i <= narration.at && OF_STEPS.includes(kind));
+		if (step?.kind === "caption" && isResult(step)) return step;
+		if (narration && opening !== void 0) {
+			if (!step) return { text: opening };
+			if (step.kind === "caption") return frame.said === "" || frame.saidHolds === false ? { text: "" } : step;
+			if (step.kind === "waiting") return step;
+		}
+		if (step?.kind === "stopped") return {
+			...step,
+			isBad: true
+		};
+		if (step && (narration?.isOwn || step.kind === "running")) return step;
+		if (narration && step?.kind === "result") {
+			const previous = narration.steps.findLast(({ kind, atUs }) => (kind === "result" || kind === "outcome") && atUs < step.atUs);
+			return {
+				...step,
+				isBad: violation !== null && violation.seq > (previous?.seq ?? 0)
+			};
+		}
+		const isCaption = step?.kind === "caption";
+		if (violation !== null && !step?.isSteered && (narration === null || isLatest(violation.seq, narration))) {
+			const ofTiming = isCaption ? null : VIEW_DETAILS.value?.timingViolation(violation, frame);
+			if (ofTiming) return {
+				...ofTiming,
+				kind: "stalemate",
+				isBad: true
+			};
+			const said = VIEW_DETAILS.value?.violationSentence(violation, frame.servers, !!ui.translations) ?? { text: violation.text };
+			const below = isCaption && {
+				aside: step.text,
+				phrases: said.phrases && {
+					...said.phrases,
+					asides: []
+				}
+			};
+			return {
+				...said,
+				...below,
+				isBad: true
+			};
+		}
+		if (isCaption && (frame.said === "" || frame.saidHolds === false)) return VIEW_DETAILS.value?.outcome(frame) ?? { text: "" };
+		return step ?? { text: "" };
+	}
+	var sentenceOf$1, OF_STEPS;
+	var init_sentence = __esmMin((() => {
+		init_phrase();
+		init_appearance();
+		init_caption();
+		init_narration$1();
+		init_sentence_colours();
+		init_view_details_code();
+		/** The sentence at the playhead, or the given one, with the author's names. */
+		sentenceOf$1 = (moment, said = chooseSentence(moment)) => worded(said, moment.frame, moment.ui);
+		OF_STEPS = [
+			"running",
+			"waiting",
+			"result",
+			"stopped",
+			"caption"
+		];
+	}));
+	// www/diagrams/changes/compare.ts
+	/** The servers and clients of `frame` that differ. Beside its log, a server shows only its term and whether it runs or leads. */
+	function participantDifferences(other, frame, hasCluster) {
+		const look = hasCluster ? statusOf : ({ up, role }) => `${up} ${role === "leader"}`;
+		const found = [];
+		for (const server of frame.servers) {
+			const { id, term, role } = server;
+			const old = serverIn(other, id);
+			if (!old || look(old) !== look(server)) found.push({
+				id,
+				isMinor: false
+			});
+			else if (old.term !== term) found.push({
+				id,
+				isMinor: role === "follower"
+			});
+			else if (hasCluster && membership(old, asKnownTo(id, other)) !== membership(server, asKnownTo(id, frame))) found.push({
+				id,
+				isMinor: true
+			});
+		}
+		for (const client of hasCluster ? frame.clients : []) {
+			const old = other.clients.find(({ id }) => id === client.id);
+			const [op, oldOp] = [shownOp(client), old && shownOp(old)];
+			if (op && answerOf$3(op) !== (oldOp && answerOf$3(oldOp))) found.push({
+				id: client.id,
+				isMinor: op.outcome === "waiting" && op.nth !== oldOp?.nth
+			});
+		}
+		return found;
+	}
+	/** The servers whose lease or saved vote differs, if one of the cluster's `layers` draws it. */
+	function layerDifferences(other, frame, layers, ui) {
+		const found = [];
+		for (const layer of layers) for (const server of frame.servers) {
+			const old = serverIn(other, server.id);
+			const text = layerText(layer, server, ui);
+			if (old && text && text !== layerText(layer, old, ui)) found.push({
+				id: server.id,
+				isMinor: false,
+				detail: {
+					layer,
+					text
+				}
+			});
+		}
+		return found;
+	}
+	function layerText(layer, server, ui) {
+		if (layer === "leases" && server.up && server.role === "leader") return labelOf$1(ui, server.leaseLeft ? "lease" : "no lease");
+		if (layer !== "disks") return "";
+		const { term, votedFor } = server.onDisk ?? server;
+		const vote = votedFor ? `, ${labelOf$1(ui, "voted for #", nameOf$1(ui, votedFor))}` : "";
+		return labelOf$1(ui, "# (#)", labelOf$1(ui, "term #", term) + vote, labelOf$1(ui, "on disk"));
+	}
+	/** The entries and snapshots of `frame` that `other` lacks, or that only one of the two knows to be committed. */
+	function entryDifferences(other, frame) {
+		const committed = [other, frame].map(({ servers }) => Math.max(...servers.map(committedIn)));
+		const found = [];
+		for (const server of frame.servers) {
+			const { id, snapshot, log } = server;
+			const old = serverIn(other, id);
+			if (snapshot && snapshot.lastIndex !== old?.snapshot?.lastIndex) found.push({
+				id,
+				index: snapshot.lastIndex,
+				isMinor: false
+			});
+			for (const cell of log) {
+				const { index, operation } = cell;
+				const former = entryAt(old, index);
+				const isMinor = operation !== void 0 && isRead(operation);
+				if (!old || index > old.lastIndex || former && !isSameEntry(former, cell)) found.push({
+					id,
+					index,
+					isMinor
+				});
+				else if (index <= committedIn(old) !== index <= committedIn(server)) found.push({
+					id,
+					index,
+					isMinor: isMinor || index <= Math.min(...committed)
+				});
+			}
+		}
+		return found;
+	}
+	/** The entries of `before` that their servers no longer have. A snapshot keeps those that it covers. */
+	function deletedEntries(before, after, ui) {
+		const deleted = [];
+		for (const { id, snapshot, log } of before.servers) {
+			const now = serverIn(after, id);
+			if (!now) continue;
+			if (snapshot && snapshot.lastIndex > now.lastIndex) deleted.push({
+				server: id,
+				index: snapshot.lastIndex,
+				term: snapshot.lastTerm,
+				text: "snapshot"
+			});
+			for (const cell of log.filter((one) => isGone(one, now))) {
+				const text = isInitialEntry(cell) ? "" : entryText$1(cell, ui);
+				deleted.push({
+					server: id,
+					index: cell.index,
+					term: cell.term,
+					text
+				});
+			}
+		}
+		return deleted;
+	}
+	function isGone(cell, server) {
+		const { snapshot, lastIndex } = server;
+		const successor = entryAt(server, cell.index);
+		if (successor) return !isSameEntry(cell, successor);
+		return cell.index > lastIndex || cell.index === snapshot?.lastIndex && cell.term !== snapshot.lastTerm;
+	}
+	var committedIn, serverIn, entryAt, isSameEntry, statusOf, answerOf$3;
+	var init_compare = __esmMin((() => {
+		init_operation();
+		init_quorum();
+		init_appearance();
+		init_client();
+		init_islands();
+		init_entries();
+		committedIn = (server) => server.committedAtStop ?? server.commitIndex;
+		serverIn = ({ servers }, id) => servers.find((server) => server.id === id);
+		entryAt = (server, index) => server?.log.find((cell) => cell.index === index);
+		/** If a rule is off, two entries can have the same index and term. */
+		isSameEntry = (a, b) => a.term === b.term && a.text === b.text;
+		statusOf = ({ up, unpowered, paused, role }) => [
+			up,
+			unpowered,
+			paused,
+			role
+		].join();
+		answerOf$3 = ({ text, outcome, value, stale }) => [
+			text,
+			outcome,
+			value,
+			stale
+		].join();
+	}));
+	// www/features/figures/layout/description.ts
+	init_sentence();
+	init_appearance();
+	init_compare();
+	init_client();
+	init_islands();
+	init_large_clusters();
+	init_entries();
+	init_operation();
+	init_quorum();
+	init_two_phase_names();
+	/** Each panel with its heading and caption. */
+	function inWords(pictures) {
+		const panels = [...new Set(pictures.map(({ panel }) => panel))];
+		panels.sort((a, b) => (a.caseIndex ?? -1) - (b.caseIndex ?? -1));
+		return sentences(panels.flatMap((panel) => {
+			const { mark, text = "" } = panel.caption ?? {};
+			return [
+				panels.length > 1 ? panel.heading?.label ?? "" : "",
+				mark ? `(${mark}) ${text}`.trim() : text,
+				panelInWords(pictures.filter((picture) => picture.panel === panel))
+			];
+		}));
+	}
+	/** The pictures of one panel. */
+	function panelInWords(pictures) {
+		const details = pictures.flatMap(({ description = [], annotations = [] }) => [description, annotations].flat());
+		const isComplete = details.length > 0 && pictures.every(({ describesItself }) => describesItself);
+		if (!pictures[0] || isComplete) return sentences(details);
+		const { panel } = pictures[0];
+		const cluster = pictures.find(({ name }) => name === "cluster")?.shown;
+		const logs = pictures.find(({ name }) => name === "logs" || name === "terms")?.shown;
+		const { ui } = cluster ?? panel;
+		const frame = {
+			...(cluster ?? panel).frame,
+			servers: (logs ?? panel).frame.servers
+		};
+		const changes = pictures.findLast((one) => one.changes)?.changes;
+		const servers = frame.servers.filter(({ id }) => !isHidden(ui, id));
+		return sentences([
+			changes ? changesText(changes, frame, ui) : "",
+			servers.map((server) => serverText(server, frame, ui)).join("; "),
+			cluster ? clusterFacts(frame, ui).join("; ") : "",
+			...logs ? logTexts(logs.frame, logs.ui) : [],
+			...details
+		]);
+	}
+	/** An author's own description, and the notes that it cannot know of at every moment. */
+	var withAnnotations = (text, pictures) => [text, pictures.flatMap(({ annotations = [] }) => annotations).join("; ")].join(" ").trim();
+	var sentences = (parts) => parts.filter((part) => part !== "").map((part, i, { length }) => i === length - 1 || /[.!?。！？]$/.test(part) ? part : `${part}.`).join(" ");
+	var listOf = (ids, ui) => ids.map((id) => nameOf$1(ui, id)).join(", ");
+	/** Names the servers together of which the same is said. */
+	function merged$1(facts, ui) {
+		const subjects = /* @__PURE__ */ new Map();
+		for (const [id, text] of facts) subjects.set(text, [...subjects.get(text) ?? [], id]);
+		return [...subjects].map(([text, ids]) => [listOf(ids, ui), text]);
+	}
+	function changesText({ marked, deleted, otherCase }, frame, ui) {
+		const facts = [];
+		const entries = [];
+		for (const { id, index, detail } of marked) {
+			const [server, client] = [serverIn(frame, id), frame.clients.find((one) => one.id === id)];
+			if (client) facts.push(clientText(client, ui));
+			else if (detail) entries.push([id, detail.text]);
+			else if (server && index) entries.push([id, placeText(server, index, ui)]);
+			else if (server) facts.push(serverText(server, frame, ui));
+		}
+		for (const entry of deleted) entries.push([entry.server, labelOf$1(ui, "deleted entry # (#)", entry.index, textOf(entry, ui) || labelOf$1(ui, "term #", entry.term))]);
+		for (const [names, text] of merged$1(entries, ui)) facts.push(`${names}: ${text}`);
+		if (facts.length === 0) return "";
+		return labelOf$1(ui, otherCase ? "Unlike the other case: #" : "Changed: #", facts.join("; "));
+	}
+	function serverText(server, frame, ui) {
+		const { id, up, paused, role, term, twoPhase } = server;
+		const name = nameOf$1(ui, id);
+		if (!up) return `${name}: ${translated(ui, downReason(server))}`;
+		if (twoPhase) return `${name}: ${twoPhaseState(twoPhase, frame, (...label) => labelOf$1(ui, ...label)).join(", ")}`;
+		const title = isDeposed(server, frame) ? "stale leader" : role === "preCandidate" ? "pre-candidate" : role;
+		const facts = [labelOf$1(ui, title), labelOf$1(ui, "term #", term)];
+		const place = membership(server, asKnownTo(id, frame));
+		if (place) facts.push(labelOf$1(ui, place));
+		if (paused) facts.push(labelOf$1(ui, "paused"));
+		const sign = ui.spotlight?.signs?.get(id);
+		if (sign) facts.push(labelOf$1(ui, sign));
+		return `${name}: ${facts.join(", ")}`;
+	}
+	var ONE_LONG_LINE = {
+		x: 0,
+		y: 0,
+		width: 1e400,
+		height: 0
+	};
+	var clientText = (client, ui) => `${nameOf$1(ui, client.id)}: ${clientLines(client, ONE_LONG_LINE, ui)}`;
+	function clusterFacts({ servers, clients, groups, cuts, configuration }, ui) {
+		const facts = [];
+		const isShown = (id) => !isHidden(ui, id);
+		const { voters, outgoing } = configuration;
+		const set = (title, ids) => `${labelOf$1(ui, title)}: ${listOf(ids, ui)}`;
+		if (outgoing.length > 0) facts.push(set("old voters", outgoing), set("new voters", voters));
+		else if (voters.length < servers.length) facts.push(set("voters", voters));
+		if (groups) facts.push(labelOf$1(ui, "partition: #", groups.map((ids) => listOf(ids.filter(isShown), ui)).join(" | ")));
+		for (const { from, to } of cuts) if (isShown(from) && isShown(to)) facts.push(labelOf$1(ui, "link # → # cut", nameOf$1(ui, from), nameOf$1(ui, to)));
+		for (const client of clients) if (isShown(client.id) && shownOp(client)) facts.push(clientText(client, ui));
+		return facts;
+	}
+	function logTexts(frame, ui) {
+		return merged$1(summarizeBySide(frame, ui).servers.map((server) => {
+			const { id, snapshot, log, lastIndex } = server;
+			const indexes = log.map(({ index }) => index);
+			if (snapshot) indexes.unshift(snapshot.lastIndex);
+			return [id, indexes.map((index) => placeText(server, index, ui)).join(", ") || labelOf$1(ui, "# entries", lastIndex)];
+		}), ui).map(([names, text]) => labelOf$1(ui, "Log of #: #", names, text));
+	}
+	/** What a log has at an index. */
+	function placeText(server, index, ui) {
+		if (index === server.snapshot?.lastIndex) return `${labelOf$1(ui, "snapshot")} ≤ ${index}`;
+		if (index > server.lastIndex) return labelOf$1(ui, "entry # is missing", index);
+		const [cell, name] = [entryAt(server, index), labelOf$1(ui, "entry #", index)];
+		if (!cell) return name;
+		const facts = isInitialEntry(cell) ? [] : [entryText$1(cell, ui)];
+		if (!server.twoPhase) facts.push(labelOf$1(ui, "term #", cell.term));
+		if (!server.twoPhase && index <= committedIn(server)) facts.push(labelOf$1(ui, "committed"));
+		return labelOf$1(ui, "# (#)", name, facts.join(", "));
+	}
+	// www/base/engine/sliced.ts
+	/** Does all of the work at once, for callers that have no page or know that it is short. */
+	function finish(work) {
+		for (;;) {
+			const step = work.next();
+			if (step.done) return step.value;
+		}
+	}
+	/** Simulates until a time, the end of the run, or `isEnough`. The playhead stays. */
+	function* simulate(session, untilUs, isEnough = () => false) {
+		let knownUs = -1;
+		while (!isEnough()) {
+			const [beforeUs, count] = [knownUs, session.eventCount()];
+			knownUs = session.lookAhead(Math.min(untilUs, Math.round(GROWTH * knownUs) + STEP_US$1), STEP_MS);
+			if (!(session.eventCount() > count) && (knownUs === beforeUs || knownUs >= untilUs)) return;
+			yield knownUs / Math.max(1, untilUs);
+		}
+	}
+	/** Like `Session.seek`. */
+	function* seekInSlices(session, atUs) {
+		yield* simulate(session, atUs);
+		session.seek(atUs);
+	}
+	var STEP_MS, GROWTH, STEP_US$1;
+	var init_sliced = __esmMin((() => {
+		STEP_MS = 5;
+		/** A step also ends when the run has grown by this factor and this time. That bounds it on a fast machine, and in `raft picture`, which has no clock. */
+		[GROWTH, STEP_US$1] = [1.15, 1e5];
+	}));
+	// www/stage/state/frames.ts
+	/** Leaves the playhead where it is. */
+	function* frameAt$1(session, atUs, logFrom) {
+		const playheadUs = session.atUs();
+		yield* seekInSlices(session, atUs);
+		const frame = stageFrame(session, logFrom);
+		session.seek(playheadUs);
+		return frame;
+	}
+	var stageFrame;
+	var init_frames = __esmMin((() => {
+		init_sliced();
+		init_layout();
+		/** The frame at a session's playhead, with as much of the logs as the stage has. */
+		stageFrame = (session, logFrom) => session.frame(logFrom ?? 0, 15);
+	}));
+	// www/stage/state/stops/of-steps.ts
+	init_frames();
+	init_say_lines();
+	init_results();
+	var within = ({ fromUs, toUs }, stops) => stops.filter(({ atUs }) => fromUs <= atUs && atUs <= toUs);
+	/** The `say` lines. One with a random time counts when it has certainly been said. */
+	function saidStops(scenario, range) {
+		const stops = [];
+		for (const { latestUs: atUs, text, phrases } of sayLines(scenario)) if (text !== "") stops.push({
+			atUs,
+			text,
+			phrases,
+			isSaid: true
+		});
+		return within(range, stops);
+	}
+	function resultStops({ steps }, range) {
+		const stops = [];
+		for (const { text, kind, result } of steps) {
+			if (kind === "start" && result?.toUs === range.fromUs) stops.length = 0;
+			if (isReported(result)) stops.push(resultSentence(text, result));
+		}
+		return within(range, stops);
+	}
+	/** By default, the `say` lines and the last result after them, or else all results. */
+	function stopsOfSteps(scenario, range, which) {
+		const [said, results] = [saidStops(scenario, range), resultStops(scenario, range)];
+		const lastUs = said.at(-1)?.atUs;
+		if (lastUs === void 0) return results;
+		if (which === "all") {
+			const unsaid = results.filter(({ atUs }) => !said.some((one) => one.atUs === atUs + 1));
+			return [...said, ...unsaid].sort((a, b) => a.atUs - b.atUs);
+		}
+		const silentUs = scenario.script.find(({ atUs, command }) => command.type === "say" && atUs > lastUs)?.atUs ?? 1e400;
+		const end = results.filter(({ atUs }) => lastUs < atUs && atUs < silentUs).slice(-1);
+		return [
+			...said,
+			...end,
+			...results.filter(({ atUs }) => atUs > silentUs)
+		];
+	}
+	// www/features/figures/state/stops.ts
+	init_scenario();
+	init_sliced();
+	init_caption();
+	/** Nobody presses Next more often. The last press plays the rest. */
+	var MAX_AUTOMATIC = 99;
+	/** A long run is searched for sentences in slices of this length, up to this many events. */
+	var SEARCH = {
+		sliceUs: 5e5,
+		events: 1e5
+	};
+	function* routeOf(session, scenario, request) {
+		const { range, hasEnd, hasClip, which, narrator } = request;
+		const stops = hasSteps(scenario) ? stopsOfSteps(scenario, range, which) : saidStops(scenario, range);
+		if (!hasSteps(scenario) && narrator && (stops.length === 0 || !hasEnd)) {
+			const lastUs = stops.at(-1)?.atUs ?? range.fromUs;
+			const automatic = yield* automaticStops(session, new narrator(session), {
+				...range,
+				fromUs: lastUs + 1
+			});
+			stops.push(...stops.length === 0 ? automatic : automatic.slice(-1));
+		}
+		if ((hasSteps(scenario) ? range.toUs < scenario.endUs : hasEnd) || stops.length === 0) stops.unshift({
+			atUs: range.toUs,
+			text: ""
+		});
+		const distinct = [...new Map(stops.map((stop) => [stop.atUs, stop])).values()];
+		distinct.sort((a, b) => a.atUs - b.atUs);
+		const [first, second] = distinct;
+		const hasStart = hasClip || scenario.steps.some(({ kind }) => kind === "start");
+		return {
+			stops: distinct,
+			firstUs: first?.isSaid && second && !hasStart ? first.atUs : range.fromUs
+		};
+	}
+	function* automaticStops(session, teller, range) {
+		for (let atUs = 0; atUs < range.toUs && teller.seq < SEARCH.events;) {
+			atUs = Math.min(range.toUs, atUs + SEARCH.sliceUs);
+			yield* simulate(session, atUs);
+			teller.readOn(atUs, SEARCH.events);
+			yield atUs / range.toUs;
+		}
+		return within(range, teller.steps.map((step) => ({
+			atUs: step.atUs,
+			text: withAside(step)
+		}))).slice(0, MAX_AUTOMATIC);
+	}
+	/** Between two steps, this leaves out the fading traces of lost messages, and the requests that belong to the next step. */
+	function tidied(frame, { steps }) {
+		const { atUs } = frame;
+		const endedUs = steps.findLast(({ result }) => result && result.fromUs <= atUs && result.fromUs < result.toUs)?.result?.toUs ?? 1e400;
+		if (atUs < endedUs) return frame;
+		const isUnderWay = ({ sentUs, arrivesUs }) => endedUs - sentUs > (arrivesUs - sentUs) / 3;
+		const messages = frame.messages.filter((one) => one.kind !== "AppendEntries" || one.heldUs !== null || isUnderWay(one));
+		return {
+			...frame,
+			lost: [],
+			messages
+		};
+	}
+	// www/features/figures/state/storyboard.ts
+	init_scenario();
+	init_caption();
+	var LETTERS = "abcdefghijklmnopqrstuvwxyz";
+	/** Of one story. More would be a film, which the figure can play. Steps give a still each, so they may use all letters. */
+	var maxStills = (isInSteps) => isInSteps ? 26 : 12;
+	function storyboardStops(base, divergence, range, which) {
+		if (!divergence) {
+			const scenario = base.scenario();
+			return (hasSteps(scenario) ? stopsOfSteps(scenario, range, which) : saidStops(scenario, range)).map((stop, i) => ({
+				...stop,
+				session: base,
+				caseIndex: null,
+				number: i + 1
+			}));
+		}
+		return divergence.cases.flatMap(({ session, stops }, caseIndex) => {
+			const all = stops.map((stop, i) => ({
+				...stop,
+				session,
+				caseIndex,
+				number: i + 1
+			}));
+			const shared = caseIndex === 0 ? all.slice(0, divergence.shared) : [];
+			const ending = all.slice(Math.min(divergence.shared, all.length - 1));
+			return [...shared.map((stop) => ({
+				...stop,
+				caseIndex: null
+			})), ...ending];
+		});
+	}
+	/** Whether a case has more than one still of its own. */
+	function hasLongEnding(stills) {
+		const owners = stills.flatMap(({ caseIndex }) => caseIndex ?? []);
+		return new Set(owners).size < owners.length;
+	}
+	/** A sentence whose condition does not hold gets no still. */
+	function* stillsOf(stops, scene) {
+		const { logFrom, narration } = scene;
+		const hasNumbers = scene.story || hasLongEnding(stops) || stops.length > 26;
+		const stills = [];
+		for (const { session, caseIndex, atUs, ...caption } of stops) {
+			const frame = tidied(yield* frameAt$1(session, atUs, logFrom), session.scenario());
+			if (frame.said === caption.text && frame.saidHolds === false) continue;
+			const story = stills.filter((one) => one.caseIndex === null || one.caseIndex === caseIndex);
+			const mark = hasNumbers ? String(story.length + 1) : LETTERS.charAt(stills.length);
+			const previous = story.at(-1)?.frame;
+			stills.push({
+				session,
+				frame,
+				previous,
+				caseIndex,
+				mark,
+				caption,
+				isSilent: narration === "none"
+			});
+		}
+		return stills;
+	}
+	/**
+	* What a panel says on its own. In a story from the stage, that is the stage's sentence: the result of the move. The caption
+	* of such a panel also tells what has led to that result, which the stage has in its list of moves.
+	*/
+	function sentenceOfPanel({ session, frame, caption }) {
+		const scenario = session.scenario();
+		if (!scenario.fork || !isResult(caption)) return caption;
+		return resultStops(scenario, {
+			fromUs: 0,
+			toUs: frame.atUs
+		}).at(-1) ?? caption;
+	}
+	// www/features/figures/layout/panel-layout.ts
+	init_geometry();
+	/** The part of the width that the side column gets. */
+	var SIDE_SHARE = {
+		least: .4,
+		most: .46
+	};
+	/** It gets its larger share if that leaves the main column this much room. */
+	var MAIN_WIDTH = 290;
+	var usualShape = (width) => ({
+		width,
+		isWide: width + 24 >= 560
+	});
+	/** Their boxes are relative to the panel. */
+	function picturesOf(panel, { width, isWide }, figureRoom, fixedHeight) {
+		const { frame, ui, paintings } = panel;
+		const sideWidth = Math.round(clamp$1(width - 12 - MAIN_WIDTH, width * SIDE_SHARE.least, width * SIDE_SHARE.most));
+		const pictures = [];
+		let y = 0;
+		const rows = rowsOf$4(paintings, isWide);
+		for (const [i, row] of rows.entries()) {
+			const share = (i === 0 ? 2 : 1) / (rows.length + 1);
+			const room = fixedHeight ? {
+				...figureRoom,
+				height: Math.floor(share * (fixedHeight - (rows.length + 1) * 12))
+			} : figureRoom;
+			if (i > 0) y += 12;
+			const widthOf = ({ column }) => row.length === 1 ? width : column === "side" ? sideWidth : width - sideWidth - 12;
+			const drawn = row.map((painting) => ({
+				painting,
+				...painting.draw(ui, widthOf(painting), frame, room)
+			}));
+			const rowHeight = Math.max(...drawn.map(({ height }) => height));
+			let x = 0;
+			for (const { painting, height, ...drawing } of drawn) {
+				const { name, describesItself = false } = painting;
+				const box = {
+					x,
+					y: y + Math.round((rowHeight - height) / 2),
+					width: widthOf(painting),
+					height
+				};
+				pictures.push({
+					...drawing,
+					name,
+					describesItself,
+					box,
+					panel
+				});
+				x += box.width + 12;
+			}
+			y += rowHeight;
+		}
+		return pictures;
+	}
+	/** In a still before the first entry, the logs after another picture are only a puzzling list of names. */
+	function withoutEmptyLogs(pictures) {
+		const last = pictures.at(-1);
+		return last?.name === "logs" && last.panel.frame.servers.every(({ lastIndex }) => lastIndex === 0) && !last.changes?.deleted.length && pictures.length > 1 ? pictures.slice(0, -1) : pictures;
+	}
+	function rowsOf$4(paintings, isWide) {
+		const rows = [];
+		for (const painting of paintings) {
+			const last = rows.at(-1);
+			if (isWide && painting.column === "side" && last?.at(-1)?.column === "main") last.push(painting);
+			else rows.push([painting]);
+		}
+		return rows;
+	}
+	// www/run/explain/violations.ts
+	/** The violation by the event `seq`, as known at the playhead. Without `seq`, the latest violation. `null` if there is none. */
+	function violationAt({ violations, linearizable }, seq) {
+		const all = violations.map(({ property, evidence, seq, atUs }) => ({
+			property,
+			seq,
+			atUs,
+			text: evidence
+		}));
+		if (linearizable.verdict === "no") {
+			const { seq, atUs, text } = linearizable;
+			if (!all.some((other) => other.seq === seq && other.property === "Linearizability")) all.push({
+				seq,
+				atUs,
+				text,
+				property: "Linearizability"
+			});
+		}
+		const wanted = seq ?? Math.max(...all.map((violation) => violation.seq));
+		const [first, ...others] = all.filter((violation) => violation.seq === wanted);
+		if (!first) return null;
+		const { property, ...violation } = first;
+		return {
+			...violation,
+			names: [property, ...others.map((other) => other.property)].map(withSpaces)
+		};
+	}
+	var NO_HIGHLIGHT, withSpaces;
+	var init_violations = __esmMin((() => {
+		NO_HIGHLIGHT = {
+			names: /* @__PURE__ */ new Set(),
+			entries: /* @__PURE__ */ new Set(),
+			ops: /* @__PURE__ */ new Set(),
+			stale: null,
+			events: /* @__PURE__ */ new Set(),
+			places: []
+		};
+		/** `ElectionSafety` as `Election Safety`. */
+		withSpaces = (name) => name.replace(/(?<=[a-z])(?=[A-Z])/g, " ");
+	}));
+	// www/features/figures/state/forms.ts
+	init_violations();
+	/** The time in a case when the playhead is at `atUs`. */
+	var timeInCase = (form, index, atUs) => form.kind === "lockstep" ? form.lockstep.timeIn(index, atUs) : atUs;
+	// www/features/figures/layout/panels.ts
+	init_appearance();
+	init_layout();
+	init_caption();
+	init_say_lines();
+	init_results();
+	init_frames();
+	init_spotlight();
+	/** What a figure shows at a moment. */
+	function panelsOf(plan, moment) {
+		const { form } = plan;
+		const ui = {
+			...moment.ui,
+			appearance: plan.appearance,
+			isOnStage: true,
+			...plan.series.length > 0 && { series: plan.series },
+			...moment.narration?.isOwn && { highlight: NO_HIGHLIGHT }
+		};
+		switch (form.kind) {
+			case "run": return runPanel(form, plan, {
+				...moment,
+				ui
+			});
+			case "cases":
+			case "lockstep": return casePanels(form, plan, ui);
+			case "stills": return stillPanels(form, plan, ui);
+		}
+	}
+	/** How many panels could stand side by side. */
+	function panelsInGrid(plan) {
+		const { form } = plan;
+		if (form.kind === "stills") return form.stills.length;
+		return form.kind !== "run" && arrangementOf(form, plan) === "grid" ? form.cases.length : 1;
+	}
+	/** The sentences for which the figure keeps room below its panels. */
+	function sentencesBelow(plan) {
+		const { form, sentences, results } = plan;
+		switch (form.kind) {
+			case "run": return [...sentences, ...results.map(({ text }) => text)];
+			case "cases": return sentences;
+			case "lockstep": return hasOnlyCaptions(plan) ? [] : form.lockstep.sentences.common.map((one) => captionText(plan, one));
+			case "stills": return [];
+		}
+	}
+	/** The sentences for which the panel of each case keeps room. */
+	function captionsOfCases(plan) {
+		const { form, results } = plan;
+		if (form.kind !== "lockstep") return form.kind === "cases" ? results.map(({ text }) => text) : [];
+		const { own, common } = form.lockstep.sentences;
+		return (hasOnlyCaptions(plan) ? [...common, ...own] : own).map((one) => captionText(plan, one));
+	}
+	/** If cases side by side need captions, their common sentences use that room too. */
+	function hasOnlyCaptions(plan) {
+		const { form } = plan;
+		return form.kind === "lockstep" && form.lockstep.sentences.own.length > 0 && arrangementOf(form, plan) === "grid";
+	}
+	function runPanel({ scenario }, { paintings }, moment) {
+		const said = sentenceOf$1(moment);
+		const sentence = said.kind === "stopped" ? {
+			...said,
+			isBad: false
+		} : said;
+		return {
+			panels: [{
+				caseIndex: null,
+				frame: moment.ui.motion ? moment.frame : tidied(moment.frame, scenario),
+				ui: {
+					...moment.ui,
+					spotlight: spotlightOf(sentence)
+				},
+				paintings
+			}],
+			arrangement: "stack",
+			sentence
+		};
+	}
+	/** A panel of another frame than the playhead's, with its own caption. */
+	function told(frame, playheadUi, caption) {
+		const ui = {
+			...playheadUi,
+			atUs: frame.atUs,
+			logFrom: playheadUi.logFollows ? firstIndexAtEnd(frame, playheadUi.logCount) : playheadUi.logFrom,
+			motion: void 0,
+			highlight: NO_HIGHLIGHT
+		};
+		const sentence = sentenceOf$1({
+			frame,
+			ui,
+			narration: null,
+			violation: null
+		}, caption);
+		return {
+			ui: {
+				...ui,
+				spotlight: spotlightOf(sentence)
+			},
+			sentence
+		};
+	}
+	function stillPanels({ stills }, { headings, answer }, playheadUi) {
+		return {
+			panels: stills.map(({ frame, caseIndex, mark, caption: said, isSilent, paintings, addedAppearance }, i) => {
+				const appearance = addedAppearance ?? playheadUi.appearance;
+				const { ui, sentence } = told(frame, {
+					...playheadUi,
+					appearance,
+					isStill: true
+				}, said);
+				const beginsCase = caseIndex !== null && caseIndex !== stills[i - 1]?.caseIndex;
+				let caption = {
+					mark,
+					text: isSilent ? "" : withAside(sentence),
+					colours: sentence.colours ?? []
+				};
+				if (mark === answer?.quoted?.mark) caption = {
+					...answer.quoted,
+					colours: []
+				};
+				return {
+					caseIndex,
+					heading: beginsCase ? headings[caseIndex] : void 0,
+					caption,
+					isAdded: addedAppearance !== void 0,
+					frame,
+					ui,
+					paintings
+				};
+			}),
+			arrangement: "grid",
+			sentence: { text: "" }
+		};
+	}
+	function casePanels(form, plan, playheadUi) {
+		const { atUs, logFollows, logFrom } = playheadUi;
+		const cases = form.cases.map(({ session, scenario, paintings }, i) => {
+			session.seek(timeInCase(form, i, atUs));
+			return {
+				scenario,
+				paintings,
+				frame: tidied(stageFrame(session, logFollows ? null : logFrom), scenario)
+			};
+		});
+		const { common, captions } = form.kind === "lockstep" ? wordsAtStop(form, plan, atUs) : wordsAtTime(cases, plan);
+		const holds = ({ text }, { said, saidHolds }) => text !== said || saidHolds !== false;
+		const below = cases.every(({ frame }) => holds(common, frame)) ? common : NO_CAPTION;
+		return {
+			panels: cases.map(({ frame, paintings }, caseIndex) => {
+				const own = captions?.[caseIndex] ?? NO_CAPTION;
+				const { sentence } = told(frame, playheadUi, holds(own, frame) ? own : NO_CAPTION);
+				const text = withAside(sentence);
+				return {
+					caseIndex,
+					heading: plan.headings[caseIndex],
+					...captions && { caption: {
+						text,
+						colours: sentence.colours ?? []
+					} },
+					frame,
+					ui: told(frame, playheadUi, text === "" ? below : own).ui,
+					paintings
+				};
+			}),
+			arrangement: arrangementOf(form, plan),
+			isShared: form.kind === "lockstep" && form.lockstep.isSharedAt(atUs),
+			sentence: cases[0] ? told(cases[0].frame, playheadUi, below).sentence : { text: "" }
+		};
+	}
+	function wordsAtStop({ lockstep }, plan, atUs) {
+		const { captions, isCommon } = lockstep.saidAt(atUs);
+		const hasCaptions = lockstep.sentences.own.length > 0;
+		if (!isCommon || hasOnlyCaptions(plan)) return {
+			common: NO_CAPTION,
+			captions
+		};
+		return {
+			common: captions.find(({ text }) => text === "") ?? captions[0] ?? NO_CAPTION,
+			captions: hasCaptions ? [] : null
+		};
+	}
+	/** A caption is what the current step does in a case, or what only this case says. */
+	function wordsAtTime(cases, plan) {
+		const keys = new Set(plan.results.map(({ key }) => key));
+		const isResult = (one) => one !== null && keys.has(captionKey(one));
+		const said = cases.map(({ frame, scenario }) => shownCaption(scenario, frame));
+		const common = plan.sentences.length > 0 && !said.some(isResult) && said[0] || NO_CAPTION;
+		if (plan.results.length === 0) return {
+			common,
+			captions: null
+		};
+		return {
+			common,
+			captions: cases.map(({ frame, scenario }) => [stepCaptionAt(scenario, frame.atUs), shownCaption(scenario, frame)].find(isResult) ?? NO_CAPTION)
+		};
+	}
+	function arrangementOf({ kind }, { paintings }) {
+		if (paintings.every(({ labelsItsCase }) => labelsItsCase)) return "lanes";
+		const standsBeside = ({ isUpright, leastWidth }) => isUpright || kind === "lockstep" && leastWidth !== void 0;
+		return paintings.every(standsBeside) ? "grid" : "stack";
+	}
+	// www/features/figures/layout/columns.ts
+	init_sliced();
+	init_geometry();
+	/** Unless a picture knows better, a panel is about as wide as on a phone. */
+	var PANEL_WIDTH = 300;
+	/** From this width on, a still has its logs beside its cluster if neither suffers. */
+	var WIDE_STILL = 490;
+	var leastPanelWidth = ({ paintings }) => Math.max(...paintings.map(({ leastWidth = PANEL_WIDTH }) => leastWidth));
+	/** As few rows as `most` columns allow, and then as evenly filled as possible. */
+	var evenly = (panels, most) => Math.ceil(panels / Math.ceil(panels / most));
+	function mostColumns(plan, width) {
+		const { form, headings } = plan;
+		if (plan.story && form.kind === "stills" && width < 560) return 1;
+		const panels = panelsInGrid(plan);
+		const most = clamp$1(Math.floor((width + 20) / (leastPanelWidth(plan) + 20)), 1, panels);
+		if (form.kind !== "stills" || headings.length < 2) return evenly(panels, most);
+		const shared = hasLongEnding(form.stills) || plan.pictures.length > 1 ? 0 : panels - headings.length;
+		return Math.min(most, Math.max(headings.length, shared));
+	}
+	/** The least width at which as many panels stand side by side as at this one. */
+	function leastDrawnWidth(plan, width) {
+		const columns = mostColumns(plan, width - 24);
+		return columns > 1 ? columns * (leastPanelWidth(plan) + 20) - 20 + 24 : 0;
+	}
+	var gridOf = (columns, width) => ({
+		...usualShape(Math.floor((width - (columns - 1) * 20) / columns)),
+		columns
+	});
+	var chosenGrids = memo();
+	/** The most compact grid that crops no log and crowds no label. If each does, the one that does so least. */
+	function storyboardGrid(plan, panels, width) {
+		return chosenGrids(plan, [width], () => finish(bestGrid(plan, panels, width, mostColumns(plan, width))));
+	}
+	/** The same choice among the grids of up to `most` columns. */
+	function* bestGrid(plan, panels, width, most) {
+		const grids = [...possibleGrids(width, most)];
+		let best = {
+			grid: gridOf(1, width),
+			flaws: 1e400
+		};
+		if (grids.length === 1) return best.grid;
+		for (const [i, grid] of grids.entries()) {
+			let flaws = 0;
+			for (const panel of panels) {
+				if (flaws >= best.flaws) break;
+				for (const picture of picturesOf(panel, grid, plan.room)) flaws += picture.flaws?.() ?? 0;
+				yield i / grids.length;
+			}
+			if (flaws < best.flaws) best = {
+				grid,
+				flaws
+			};
+		}
+		return best.grid;
+	}
+	function* possibleGrids(width, most) {
+		for (let columns = most; columns >= 1; columns--) {
+			const grid = gridOf(columns, width);
+			if (grid.width >= WIDE_STILL) yield {
+				...grid,
+				isWide: true
+			};
+			yield {
+				...grid,
+				isWide: false
+			};
+		}
+	}
+	// www/features/figures/layout/lettering.ts
+	init_lit_html();
+	init_grid();
+	init_legend();
+	init_selectable();
+	init_text_size();
+	var FONT_SIZE$7 = 15;
+	/** Bold letters are about as wide as plain ones of this size. */
+	var BOLD_SIZE = 16.5;
+	var LINE_HEIGHT$2 = 20;
+	/** The room for the mark before a caption, and for the bar above a heading. */
+	var MARK_WIDTH = 30;
+	var BAR_HEIGHT = 10;
+	/** A figure that moves keeps its legend's room, so it has less of it. */
+	var LEGEND_LINES = {
+		still: 4,
+		moving: 2
+	};
+	function block(look, lines, width, { x = 0, y = 0 }, ornament) {
+		const height = y + Math.max(1, lines.length) * LINE_HEIGHT$2 + 4;
+		const texts = lines.map((line, i) => b`<text class=${look} x=${x} y=${y + FONT_SIZE$7 + i * LINE_HEIGHT$2}>${line}</text>`);
+		return {
+			height,
+			svg: b`<svg class="lettering" width=${width} height=${height} overflow="visible">${ornament ?? A$1}${texts}</svg>`
+		};
+	}
+	var drawRules = (text, width) => block("disabled-rules", balanced(text, width, FONT_SIZE$7), width, {});
+	function drawHeading$1({ label, verdict }, width) {
+		const look = verdict !== null && `is-${verdict}`;
+		const bar = b`<rect class=${classes("case-bar", look)} width=${width} height="2.5" />`;
+		return block(classes("case-heading", look), balanced(label, width, BOLD_SIZE), width, { y: BAR_HEIGHT }, bar);
+	}
+	function drawCaption({ mark, text, colours }, width, isCentred = false) {
+		const indent = mark ? MARK_WIDTH : 0;
+		const lines = colouredLines(text, balanced(text, width - indent, FONT_SIZE$7), colours);
+		if (isCentred) return block("still-caption middle", lines, width, {
+			x: width / 2,
+			y: 3
+		});
+		const disc = b`<circle class="still-disc" cx="11" cy="13" r="11" /><text class="still-mark middle" x="11" y="17.5">${mark}</text>`;
+		return block("still-caption", lines, width, {
+			x: indent,
+			y: 3
+		}, mark ? disc : void 0);
+	}
+	/** Explains each sign once. */
+	function drawLegend(all, width, isStill) {
+		const items = /* @__PURE__ */ new Map();
+		for (const item of all) if (item.isShown !== false && !items.has(item.texts[0])) items.set(item.texts[0], item);
+		const legend = logLegend([...items.values()], width, LEGEND_LINES[isStill ? "still" : "moving"]);
+		const height = isStill ? legend.height : LEGEND_LINES.moving * 17;
+		const drawn = legend.draw(translate({
+			x: (width - legend.width) / 2,
+			y: 0
+		}));
+		return {
+			height,
+			svg: b`<svg class="picture logs" width=${width} height=${height}>${drawn}</svg>`
+		};
+	}
+	// www/features/figures/layout/picture-tabs.ts
+	/** The first is open until the reader chooses another. */
+	var TABS = [
+		["moves", "Moves"],
+		["logs", "Logs"],
+		["analysis", "Analysis"]
+	];
+	/** `stacked` are the pictures in one column. `null` if they need no tabs. */
+	function inTabs(stacked, chosen) {
+		const tabs = TABS.filter(([name]) => stacked.some((picture) => picture.name === name));
+		const tabbed = stacked.slice(-tabs.length);
+		if (tabs.length < 2 || !tabbed.every(({ name }) => tabs.some(([own]) => own === name))) return null;
+		const open = chosen < tabs.length ? chosen : 0;
+		const top = tabbed[0]?.box.y ?? 0;
+		const height = Math.max(...tabbed.map(({ box }) => box.height));
+		const pictures = stacked.slice(0, -tabs.length);
+		for (const { box, ...picture } of tabbed) if (picture.name === tabs[open]?.[0]) pictures.push({
+			...picture,
+			box: {
+				...box,
+				y: top + (height - box.height) / 2
+			}
+		});
+		return {
+			pictures,
+			height: top + height + 12,
+			pictureTabs: {
+				labels: tabs.map(([, label]) => label),
+				open
+			}
+		};
+	}
+	var CAPTION_GAP = 6;
+	function drawFigure(plan, moment, width, { fixedHeight, tab, place } = {}) {
+		const { panels, arrangement, sentence, isShared = false } = panelsOf(plan, moment);
+		const inner = Math.max(1, width - 24);
+		const isStoryboard = plan.form.kind === "stills";
+		const columns = mostColumns(plan, inner);
+		const isForked = plan.form.kind === "lockstep" && arrangement === "grid";
+		const hasTabs = isForked && columns < panels.length && tab !== void 0;
+		const grid = isStoryboard ? storyboardGrid(plan, panels, inner) : gridOf(hasTabs ? 1 : columns, inner);
+		const pictures = [];
+		let y = 12;
+		function addLine(name, drawing) {
+			const panel = pictures[0]?.panel ?? panels[hasTabs && !isShared ? tab : 0];
+			if (!panel || drawing.height === 0) return;
+			pictures.push(moved({
+				...lettered(name, drawing, panel, inner),
+				describesItself: true
+			}, 12, y));
+			y += drawing.height;
+		}
+		if (plan.answer && (!plan.story || moment.ui.isStill && !isStoryboard)) {
+			addLine("answer", plan.answer.draw(inner));
+			y += 12;
+		}
+		if (plan.rulesOff) addLine("rules", drawRules(plan.rulesOff, inner));
+		let rows = isStoryboard ? storyboardRows(panels, grid.columns) : inRows(panels, grid.columns);
+		if (hasTabs) rows = [panels];
+		else if (isForked && isShared && moment.ui.isStill) rows = rows.slice(0, 1);
+		const isMerged = isForked && isShared && rows.length === 1;
+		const look = {
+			grid,
+			arrangement,
+			hasTabs,
+			isMerged,
+			fixedHeight: fixedHeight && fixedHeight - (y - 12),
+			place: place && ((panel) => place(panel, grid.width, y - 12))
+		};
+		for (const [i, row] of rows.entries()) {
+			if (i > 0 && arrangement !== "lanes") y += 18;
+			const { cells, height } = drawRow(plan, row, look);
+			const shown = isMerged || hasTabs ? [cells[isMerged ? 0 : tab ?? 0] ?? []] : cells;
+			const left = 12 + (isMerged ? Math.round((inner - grid.width) / 2) : 0);
+			for (const [column, cell] of shown.entries()) for (const picture of cell) pictures.push(moved(picture, left + column * (grid.width + 20), y));
+			y += height;
+		}
+		if (pictures.some(({ legend }) => legend)) {
+			const items = pictures.flatMap(({ legend }) => legend?.() ?? []);
+			y += CAPTION_GAP;
+			addLine("legend", drawLegend(items, inner, isStoryboard));
+		}
+		const tabbed = plan.isRecap && !plan.isBrief && plan.form.kind === "run" && !grid.isWide && tab !== void 0 && inTabs(pictures, tab);
+		if (tabbed) return {
+			...tabbed,
+			sentence,
+			hasTabs,
+			isShared
+		};
+		return {
+			pictures,
+			height: pictures.length > 0 ? y + 12 : 12,
+			sentence,
+			hasTabs,
+			isShared
+		};
+	}
+	var inRows = (panels, columns) => Array.from({ length: Math.ceil(panels.length / columns) }, (_, i) => panels.slice(i * columns, (i + 1) * columns));
+	/** After the shared stills, the cases stand side by side. If they do not fit, one follows the other. */
+	function storyboardRows(panels, columns) {
+		const stillsOf = (index) => panels.filter(({ caseIndex }) => caseIndex === index);
+		const rows = inRows(stillsOf(null), columns);
+		const endings = panels.filter(({ heading }) => heading).map(({ caseIndex }) => stillsOf(caseIndex));
+		if (endings.length === 1 || endings.length > columns) return [...rows, ...endings.flatMap((ending) => inRows(ending, columns))];
+		for (let i = 0; endings.some(({ length }) => i < length); i++) rows.push(endings.map((ending) => ending[i]));
+		return rows;
+	}
+	var captionHeights = memo();
+	/** The headings, captions and pictures of a row each begin on one line. The boxes are relative to their cell. */
+	function drawRow(plan, row, { grid, arrangement, hasTabs, isMerged, fixedHeight, place }) {
+		const { width } = grid;
+		const cells = row.map(() => []);
+		let height = 0;
+		function addBand(draw, leastHeight = 0) {
+			const top = height;
+			height += leastHeight;
+			for (const [i, panel] of row.entries()) for (const picture of panel ? draw(panel) : []) {
+				if (!isMerged || picture.name !== "heading") cells[i]?.push(moved(picture, 0, top));
+				height = Math.max(height, top + picture.box.y + picture.box.height);
+			}
+		}
+		function addCaptions() {
+			if (!row.some((panel) => panel?.caption)) return;
+			addBand((panel) => panel.caption ? [lettered("caption", drawCaption(panel.caption, width, isMerged && !hasTabs), panel, width)] : [], captionHeights(plan, [width], () => Math.max(0, ...captionsOfCases(plan).map((text) => drawCaption({
+				text,
+				colours: []
+			}, width).height))));
+			height += CAPTION_GAP;
+		}
+		if (!hasTabs && arrangement !== "lanes") addBand((panel) => panel.heading ? [lettered("heading", drawHeading$1(panel.heading, width), panel, width)] : []);
+		if (arrangement !== "lanes") addCaptions();
+		addBand((panel) => {
+			const pictures = place?.(panel) ?? picturesOf(panel, grid, plan.room, fixedHeight);
+			return plan.form.kind === "stills" ? withoutEmptyLogs(pictures) : pictures;
+		});
+		if (arrangement === "lanes") addCaptions();
+		return {
+			cells,
+			height
+		};
+	}
+	function lettered(name, { svg, height }, panel, width) {
+		return {
+			name,
+			describesItself: panel.paintings.every((painting) => painting.describesItself),
+			svg,
+			panel,
+			box: {
+				x: 0,
+				y: 0,
+				width,
+				height
+			}
+		};
+	}
+	var moved = ({ box, ...picture }, x, y) => ({
+		...picture,
+		box: {
+			...box,
+			x: box.x + x,
+			y: box.y + y
+		}
+	});
+	// www/features/figures/layout/verdict.ts
+	init_lit_html();
+	init_appearance();
+	// www/features/figures/layout/story-text.ts
+	init_settings$1();
+	init_operation();
+	var SETTING_NOTES = [
+		[
+			"no-op",
+			"off",
+			"In this story, a new leader appends no #.",
+			"no-op",
+			"no-op"
+		],
+		[
+			"pre-vote",
+			"on",
+			"# is on.",
+			"PreVote",
+			"pre-vote"
+		],
+		[
+			"check-quorum",
+			"on",
+			"# is on.",
+			"CheckQuorum",
+			"check-quorum"
+		],
+		[
+			"stickiness",
+			"on",
+			"# is on.",
+			"Leader stickiness",
+			"leader-stickiness"
+		],
+		[
+			"reads",
+			"read-index",
+			"Reads use #.",
+			"ReadIndex",
+			"how-reads-work"
+		],
+		[
+			"reads",
+			"lease",
+			"Reads use #.",
+			"the leader’s lease",
+			"how-reads-work"
+		],
+		[
+			"reads",
+			"leader-local",
+			"Reads use #.",
+			"the mode “Leader alone”",
+			"stale-read"
+		],
+		[
+			"reads",
+			"stale",
+			"Reads use #.",
+			"the mode “Any server”",
+			"stale-read"
+		]
+	];
+	/** Each of these settings has no effect while its rule is off. */
+	var RULE_OF_SETTING = {
+		"pre-vote": "pre-vote",
+		"check-quorum": "check-quorum",
+		stickiness: "leader-stickiness"
+	};
+	function isInEffect(settings, name, value) {
+		const rule = RULE_OF_SETTING[name];
+		return settingValue(settings, name) === value && (rule === void 0 || isOn(settings, rule));
+	}
+	/** A setting that differs between the panels is the story's subject, so its captions and case labels name it. */
+	function footnotesOf(plan, scene, pictures) {
+		const panels = [...new Set(pictures.map(({ panel }) => panel))];
+		const notes = [];
+		const marks = pictures.flatMap(({ changes }) => changes?.marked.length ? changes : []);
+		if (marks.some(({ otherCase }) => otherCase)) notes.push(["Yellow marks what has changed, or where the cases first differ."]);
+		else if (marks.length > 0) notes.push(["Yellow marks what has changed."]);
+		for (const [name, value, ...note] of SETTING_NOTES) if (panels.every(({ frame }) => isInEffect(frame.settings, name, value))) notes.push(note);
+		const entries = panels.flatMap(({ frame }) => frame.servers).flatMap(({ log }) => log);
+		if (plan.pictures.includes("cluster") && entries.some(({ operation }) => operation && isRead(operation))) notes.push([
+			"A “get” entry is a read: here, reads #.",
+			"go through the log",
+			"how-reads-work"
+		]);
+		if (scene.pictures?.includes("timers")) notes.push([
+			"The height of a wedge is the time left on an #.",
+			"election timer",
+			"heartbeats"
+		]);
+		return notes;
+	}
+	/** The panel that the field `deciding` names. The numbers of cases repeat, so it counts through all of them. */
+	function decidingPanel(panels, { deciding }) {
+		if (deciding === null) return void 0;
+		return [...new Set(panels)].sort((a, b) => (a.caseIndex ?? -1) - (b.caseIndex ?? -1))[deciding - 1];
+	}
+	// www/stage/scene/edit-figure-text.ts
+	init_formats();
+	init_scene();
+	/** Sets fields in place, or adds them after the other fields. `null` removes a field. */
+	function withFields(text, changes) {
+		const { fields } = readFigureText(text);
+		const lineEnd = text.includes("\r\n") ? "\r\n" : "\n";
+		const lines = text.split(/\r?\n/);
+		for (const [name, value] of changes) {
+			if (value === fields.get(name)) continue;
+			let place = null;
+			for (const entry of fieldEntries(lines).reverse()) {
+				if (entry.name !== name) continue;
+				place = entry.line - 1;
+				lines.splice(place, 1 + entry.below.length);
+			}
+			if (value !== null) lines.splice(place ?? placeOfNewField(lines), 0, ...linesOf$2(name, value));
+		}
+		return lines.join(lineEnd);
+	}
+	/** A text that is this figure. It states `figure` only if it has no other field. */
+	function asFigureText(text, fields) {
+		const changes = new Map(fields);
+		changes.delete("figure");
+		const changed = withFields(text, changes);
+		return readFigureText(changed).isFigure ? changed : withFields(changed, /* @__PURE__ */ new Map([["figure", ""]]));
+	}
+	function placeOfNewField(lines) {
+		const last = fieldEntries(lines).findLast(({ field }) => field);
+		return last ? last.line + last.below.length : 1 + lines.findIndex((line) => /^\s*raft\s*\d/i.test(line));
+	}
+	function linesOf$2(name, value) {
+		const format = ALL_FIELDS.find((one) => one.name === name)?.format ?? TEXT;
+		if (format === FLAG) return [`#| ${name}: ${FLAG.read(value) ?? value}`];
+		return (LIST_FIELDS.includes(name) ? value.match(/\S(.*\S)?/g) ?? [""] : [value]).map((item) => {
+			const read = yamlValue(format, item);
+			return `#| ${name}: ${/^\s|\s$|[\p{Cc}\p{Zl}\p{Zp}]/u.test(item) || read !== void 0 && read !== item ? JSON.stringify(item) : item}`.trimEnd();
+		});
+	}
+	// www/features/figures/export/unsolved-link.ts
+	/** The fields that say how, or whether, a puzzle can be solved. */
+	var NO_SOLUTION = {
+		solve: null,
+		impossible: null,
+		point: null
+	};
+	// www/features/figures/export/svg-text.ts
+	/**
+	* The text is an attribute, so a page that inlines the SVG cannot show or find it. Percent-encoding keeps the control characters and line
+	* ends that XML would refuse or change. It is one line at the end, so another text changes no other line of a committed file.
+	*/
+	function withText(svg, text) {
+		const end = svg.lastIndexOf("</svg>");
+		const encoded = encodeURIComponent(withoutSolution(text).toWellFormed());
+		return `${svg.slice(0, end)} <metadata data-raft-text="${encoded}"/>\n${svg.slice(end)}`;
+	}
+	/** A picture of a puzzle is for its readers, who could look the solution up in the file. */
+	function withoutSolution(text) {
+		if (!readFigureText(text).fields.has("goal")) return text;
+		return withFields(text, new Map(Object.entries(NO_SOLUTION)));
+	}
+	/** The last line of a story's picture. */
+	var CREDIT = "Made with Raft Playground";
+	// www/features/figures/export/story.ts
+	init_lit_html();
+	init_appearance();
+	init_text_size();
+	/** Bold letters are this much wider than plain ones. */
+	var BOLD$1 = 1.1;
+	/** Like `drawFigure`, with the texts around the panels. */
+	function drawStoryFile(plan, scene, moment, width) {
+		const drawing = drawFigure(plan, moment, width);
+		const around = [];
+		let y = 0;
+		function addText(text, look, size, measuredSize = size) {
+			if (text !== "") y += 6;
+			for (const line of wrapped(text, width - 24, measuredSize)) {
+				y += Math.round(1.35 * size);
+				around.push(b`<text class=${look} font-size=${size} x=${12} y=${y}>${line}</text>`);
+			}
+		}
+		function addLines(lines) {
+			if (lines.height === 0) return;
+			around.push(b`<g transform="translate(${12} ${y + 12})">${lines.svg}</g>`);
+			y += 12 + lines.height;
+		}
+		addText(scene.asked || moment.frame.title, "export-title", 20, 20 * BOLD$1);
+		if (plan.answer) addLines(plan.answer.draw(width - 24));
+		addText(scene.caption ?? "", "export-sentence", 15);
+		const deciding = decidingPanel(drawing.pictures.map(({ panel }) => panel), scene);
+		if (deciding?.caption) {
+			const inner = width - 24;
+			if (!scene.isPointed) addLines(drawCaption(deciding.caption, inner));
+			const parts = withoutEmptyLogs(picturesOf(deciding, usualShape(inner), plan.room));
+			addLines({
+				height: Math.max(0, ...parts.map(({ box }) => box.y + box.height)),
+				svg: b`${parts.map((one) => b`<g transform="translate(${one.box.x} ${one.box.y})">${one.svg}</g>`)}`
+			});
+			y += 12;
+			addText(labelOf$1(plan, "The whole story"), "export-title", 17);
+		}
+		const top = y + 6;
+		const pictures = drawing.pictures.map((one) => ({
+			...one,
+			box: {
+				...one.box,
+				y: one.box.y + top
+			}
+		}));
+		if (scene.isPointed) around.push(...panelAreas(pictures));
+		y = top + drawing.height - 12;
+		if (plan.answer) addLines(plan.answer.drawOthers(width - 24));
+		else if (plan.verdict) {
+			for (const { headline, explanation } of plan.verdict.rows) {
+				y += 6;
+				addText(headline, "export-title", 15, 15 * BOLD$1);
+				y -= 6;
+				addText(explanation, "export-sentence", 15);
+			}
+			addText(plan.verdict.summary, "export-sentence", 15);
+		}
+		addText(plan.verdict?.assumption ?? "", "export-caption", 13);
+		addText(footnotesOf(plan, scene, pictures).map(([sentence, term]) => labelOf$1(plan, sentence, term ? labelOf$1(plan, term) : "")).join(" "), "export-caption", 13);
+		y += 24;
+		around.push(b`<text class="export-caption" font-size="12" data-credit="" x=${12} y=${y}>${CREDIT}</text>`);
+		return {
+			...drawing,
+			pictures,
+			height: y + 12,
+			around
+		};
+	}
+	/** A rectangle of the background’s colour behind each panel, by which the preview of *Share* knows where the sender has clicked. */
+	function panelAreas(pictures) {
+		const parts = pictures.filter(({ name }) => name !== "legend" && name !== "rules");
+		return [...new Set(parts.map(({ panel }) => panel))].map((panel) => {
+			const boxes = parts.filter((one) => one.panel === panel).map(({ box }) => box);
+			const left = Math.min(...boxes.map(({ x }) => x));
+			const top = Math.min(...boxes.map(({ y }) => y));
+			const right = Math.max(...boxes.map(({ x, width }) => x + width));
+			const bottom = Math.max(...boxes.map(({ y, height }) => y + height));
+			return b`<rect class="paper" data-panel=${panel.caption?.mark} x=${left} y=${top} width=${right - left} height=${bottom - top} />`;
+		});
+	}
+	// www/features/figures/export/figure.ts
+	init_lit_html();
+	init_text_size();
+	init_scene();
+	init_sentence();
+	var FONT_SIZE$6 = 17;
+	var DETAILS_SIZE = 15;
+	var LINE_HEIGHT$1 = 24;
+	function figureSentence({ plan, scene }, moment) {
+		if (hasPuzzle(scene)) return scene.task ?? "";
+		if (isTimeless(scene) && scene.narration !== "own") return "";
+		const { sentence } = panelsOf(plan, moment);
+		if (plan.pictures.includes("sequence") && plan.sentences.includes(sentence.text)) return "";
+		return withHeadline(sentence);
+	}
+	var sentenceLines = (text, width) => text.split("\n").flatMap((part) => balanced(part, width - 24, FONT_SIZE$6));
+	/** An SVG document. */
+	function figureSvg(renderer, ...request) {
+		const { template, texts } = figurePicture(...request);
+		return renderer.picture(template, texts);
+	}
+	/** The frames of an animation have `leastLines`, so that all get the same height. */
+	function figurePicture(figure, moment, width, leastLines) {
+		const { plan, scene } = figure;
+		const ui = {
+			...moment.ui,
+			isStill: leastLines === void 0
+		};
+		const story = plan.story && plan.form.kind === "stills" ? drawStoryFile(plan, scene, {
+			...moment,
+			ui
+		}, width) : null;
+		const { pictures, height, sentence } = story ?? drawFigure(plan, {
+			...moment,
+			ui
+		}, width);
+		const text = figureSentence(figure, moment);
+		const lines = sentenceLines(text, width);
+		const headlines = sentenceLines(text.split("\n")[0] ?? "", width).length;
+		const room = Math.max(lines.length, leastLines ?? 0) * LINE_HEIGHT$1;
+		const { isBad = false, colours = [] } = hasPuzzle(scene) ? {} : sentence;
+		const look = isBad ? "bad" : "";
+		const wholeHeight = Math.ceil(height + room + (room > 0 ? 12 : 0));
+		const template = b`<svg class="picture" width=${width} height=${wholeHeight}>${story?.around}
+    ${pictures.map(({ box, svg: picture }) => b`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
+    ${colouredLines(text, lines, colours).map((line, i) => b`<text class="export-sentence ${i < headlines ? look : "details"}" font-size=${i < headlines ? FONT_SIZE$6 : DETAILS_SIZE} x=${12} y=${height + FONT_SIZE$6 + i * LINE_HEIGHT$1}>${line}</text>`)}
+  </svg>`;
+		const title = scene.asked || publicTitle(moment.frame.title);
+		const ofPicture = plan.paintings.find((one) => one.description)?.description;
+		const hasPanels = plan.form.kind !== "run";
+		const summary = scene.alt || text.replace("\n", " ") || !hasPanels && ofPicture;
+		const shown = summary ? withAnnotations(summary, pictures) : inWords(pictures);
+		const description = [...(scene.alt ? [] : [plan.rulesOff && `${plan.rulesOff}.`, plan.answer?.text]).filter(Boolean), shown].join(" ");
+		return {
+			template,
+			texts: {
+				title: title || "Raft Playground",
+				description
+			},
+			height: wholeHeight
+		};
+	}
+	// www/features/figures/state/surroundings.ts
 	/** A page that has chosen nothing. Beside such text, pictures have their own size. */
 	var PLAIN_PAGE = {
 		textSize: 16,
@@ -13773,9 +18190,300 @@ isOn: optional("figure", FLAG) },
 			zoom: content / (drawnWidth - 24)
 		};
 	}
-	// www/figure/height.ts
+	// www/features/figures/layout/control-rows.ts
+	init_text_size();
+	/** The least widths, with the gap after each. features/figures/view/figure.css has the same. */
+	var WIDTHS = {
+		icon: 44,
+		stops: 224,
+		whatIf: 104,
+		time: 128,
+		slider: 300,
+		buttonPadding: 36,
+		link: 180,
+		shortLink: 64
+	};
+	var BUTTON_FONT_SIZE = 13;
+	function arrangeControls({ toUs, hasStopButtons }, scene, room, hasUndo = false) {
+		const hasTime = hasPlayButton(scene) && !hasStopButtons && toUs !== null && scene.controls !== "none";
+		const plays = hasStopButtons ? movesByItself(scene) : hasPlayButton(scene);
+		const player = (hasStopButtons ? WIDTHS.stops : 0) + (plays ? WIDTHS.icon : 0) + (hasTime ? WIDTHS.time : 0);
+		const inputs = (scene.buttons ?? []).map(({ label }) => textWidth(label, BUTTON_FONT_SIZE) + WIDTHS.buttonPadding);
+		if (scene.slider) inputs.unshift(WIDTHS.slider);
+		const reset = hasInputs(scene) ? WIDTHS.icon * (hasUndo ? 2 : 1) : 0;
+		const together = inputs.reduce((sum, width) => sum + width, player + reset);
+		if (together === 0) return {
+			rows: 0,
+			hasInputsBelow: false,
+			hasShortLink: false
+		};
+		const isLoneSlider = scene.slider && inputs.length === 1 && player <= WIDTHS.icon;
+		if (together + WIDTHS.shortLink <= room || inputs.length === 0 || isLoneSlider) return {
+			rows: 1,
+			hasInputsBelow: false,
+			hasShortLink: together + (hasStopButtons && offersWhatIf(scene) ? WIDTHS.whatIf : 0) + (hasTime ? WIDTHS.time : 0) + WIDTHS.link > room
+		};
+		if (player === 0) return {
+			rows: rowCount([...inputs, reset + WIDTHS.shortLink], room),
+			hasInputsBelow: false,
+			hasShortLink: true
+		};
+		const hasShortLink = player + reset + WIDTHS.link > room;
+		return {
+			rows: 1 + rowCount(inputs, room),
+			hasInputsBelow: true,
+			hasShortLink
+		};
+	}
+	function rowCount(widths, room) {
+		let [rows, left] = [0, 0];
+		for (const width of widths) {
+			if (width > left) [rows, left] = [rows + 1, room];
+			left -= width;
+		}
+		return rows;
+	}
+	// www/features/figures/layout/height.ts
 	function besidesPictures(lines, controlRows, { textSize, hasCard }) {
 		return (lines > 0 ? HEIGHTS$2.sentenceGap + lines * LEADING$2 * textSize : 0) + (controlRows > 0 ? controlRows * HEIGHTS$2.controlRow : HEIGHTS$2.link) + (hasCard ? 24 : 0);
+	}
+	/** The smallest text of a picture has 11 px. */
+	var ZOOM$1 = 1.1;
+	/** From this width on, the logs stand beside the cluster. All lengths here are before `ZOOM`. */
+	var WIDE$2 = 440;
+	/** The most that each picture below the first row gets. Nine logs then have one line each. */
+	var LOWER_HEIGHT = 190;
+	var LEAST_FIRST_ROW = 160;
+	/** The first row has room for a partition, which the reader may add. */
+	function usualFirstRow({ frame }, width) {
+		const { length } = frame.servers;
+		if (length <= 3) return 200;
+		return (width >= WIDE$2 ? 250 : 220) + (length > 5 ? 30 : 0);
+	}
+	/** With less, the logs would use smaller type. */
+	var leastForLogs = ({ frame }) => Math.min(LOWER_HEIGHT, 30 + 20 * frame.servers.length);
+	/** With the gap to the next picture. */
+	var bottomOf = (pictures) => Math.max(0, ...pictures.map(({ box }) => box.y + box.height + 12));
+	/** The lower rows take what they need, and the first one gets the rest of `height`. */
+	function place(panel, width, room, height) {
+		const shape = {
+			width,
+			isWide: width >= WIDE$2
+		};
+		const [first = [], ...others] = rowsOf$4(panel.paintings, shape.isWide);
+		const draw = (paintings, most) => picturesOf({
+			...panel,
+			paintings
+		}, shape, {
+			...room,
+			height: most
+		});
+		let lower = draw(others.flat(), LOWER_HEIGHT);
+		let upperHeight = usualFirstRow(room, width);
+		if (height !== null) {
+			const missing = upperHeight + bottomOf(lower) - height;
+			const highest = Math.max(0, ...lower.map(({ box }) => box.height));
+			if (missing > 0) lower = draw(others.flat(), Math.max(leastForLogs(room), Math.floor(highest - missing / 2)));
+			upperHeight = Math.max(LEAST_FIRST_ROW, height - bottomOf(lower));
+		}
+		const upper = draw(first, upperHeight);
+		const top = bottomOf(upper);
+		return [...upper, ...lower.map((one) => ({
+			...one,
+			box: {
+				...one.box,
+				y: top + one.box.y
+			}
+		}))];
+	}
+	/** `width` and `height` are in the page's pixels. Without a height, the pictures take their usual one. */
+	function drawPlayable(plan, moment, width, height) {
+		const drawnWidth = Math.floor(width / ZOOM$1) + 24;
+		return {
+			...drawFigure(plan, moment, drawnWidth, { place: (panel, inner, top) => place(panel, inner, plan.room, height && Math.floor(height / 1.1) - top) }),
+			drawnWidth
+		};
+	}
+	/** In the page's pixels. */
+	var heightOf$1 = ({ height }) => Math.ceil(ZOOM$1 * (height - 24));
+	var usualHeights = memo();
+	/** In the page's pixels. A reader's changes keep the plan's `room`, and so this height. */
+	var usualHeight = (plan, moment, width) => usualHeights(plan.room, [width], () => heightOf$1(drawPlayable(plan, moment, width, null)));
+	// www/features/figures/layout/puzzle-height.ts
+	init_text_size();
+	/** A position is drawn smaller and then enlarged, so that its labels of 11 px get 12. */
+	var POSITION_ZOOM = 1.1;
+	var TASK = {
+		size: 17,
+		line: 23,
+		margins: 32
+	};
+	var GOAL_LINE = 26;
+	/** The rest of the card, the sentence, and the moves with room for a choice of servers or a hint. All of them wrap in a narrow column. */
+	var REST = [
+		{
+			below: 330,
+			height: 450
+		},
+		{
+			below: 440,
+			height: 400
+		},
+		{
+			below: 620,
+			height: 350
+		},
+		{
+			below: 1e400,
+			height: 320
+		}
+	];
+	/** `width` is that of the figure's content. */
+	function besidesPosition({ task, goal }, width, { hasCard }) {
+		const taskLines = Math.max(1, wrapped(task ?? "", width - TASK.margins, TASK.size).length);
+		const goalLines = (goal ?? "").split(/ (?:and|then) /).length;
+		const rest = REST.find(({ below }) => width < below)?.height ?? 0;
+		return taskLines * TASK.line + goalLines * GOAL_LINE + rest + (hasCard ? 24 : 0);
+	}
+	// www/features/figures/layout/reserved-height.ts
+	init_text_size();
+	init_scene();
+	/** The estimates of text-size.ts are for a wide font. A usual one has this share of that width. */
+	var USUAL_FONT = .9;
+	/** The legend of a `playable` figure has two lines on a phone. */
+	var LEGEND_HEIGHTS = {
+		wide: 26,
+		narrow: 46
+	};
+	/** The height of the whole element, with its sentence, controls and link. */
+	function elementHeight(plan, moment, scene, width, surroundings = PLAIN_PAGE) {
+		const room = contentWidth(width, surroundings);
+		const ownLines = sentencesBelow(plan).map((text) => wrapped(text, room, USUAL_FONT * surroundings.textSize).length);
+		const lines = Math.max(automaticLines(scene, width, plan.headings.length > 0), ...ownLines);
+		if (scene.isPlayable) {
+			const legend = scene.hide?.includes("legend") ? 0 : LEGEND_HEIGHTS[width < 560 ? "narrow" : "wide"];
+			return Math.ceil(usualHeight(plan, moment, room) + legend + besidesPictures(lines, 2, surroundings));
+		}
+		const { drawnWidth, zoom } = pictureScale(width, surroundings, leastDrawnWidth(plan, width));
+		const { height, hasTabs, pictureTabs } = drawFigure(plan, moment, drawnWidth, hasControls(scene) ? { tab: 0 } : {});
+		const pictures = zoom * (height - 24) + (hasTabs || pictureTabs ? HEIGHTS$2.tabs : 0);
+		if (hasPuzzle(scene)) return Math.ceil(POSITION_ZOOM * pictures + besidesPosition(scene, room, surroundings));
+		return Math.ceil(pictures + besidesPictures(lines, arrangeControls(plan, scene, room).rows, surroundings));
+	}
+	// www/features/figures/export/live-picture.ts
+	init_lit_html();
+	init_scenario();
+	/** An SVG document. `figure` may be planned as a still; the room is that of the controls which its author has chosen. */
+	function livePictureSvg(renderer, figure, moment, width, scenario) {
+		if (figure.scene.story) return figureSvg(renderer, figure, moment, width);
+		const scene = {
+			...figure.scene,
+			controls: figure.scene.statedControls ?? "play"
+		};
+		const plan = {
+			...figure.plan,
+			hasStopButtons: hasStopButtons(scene, hasSteps(scenario))
+		};
+		const { drawnWidth } = pictureScale(width, PLAIN_PAGE);
+		const scale = width / drawnWidth;
+		const { template, texts, height: ownHeight } = figurePicture(figure, moment, drawnWidth);
+		const height = Math.max(Math.ceil(scale * ownHeight), elementHeight(plan, moment, scene, width));
+		const scaled = b`<g transform="scale(${scale.toFixed(4)})">${template}</g>`;
+		return renderer.picture(b`<svg class="picture" width=${width} height=${height}>${scaled}</svg>`, texts);
+	}
+	// www/base/engine/outline.ts
+	init_engine$1();
+	/** An edit compares the author's text with two canonical ones, and a few callers ask about each. */
+	var REMEMBERED = 8;
+	var latest$1 = /* @__PURE__ */ new Map();
+	/** The text may be invalid. Nothing runs, so this is quick however long its steps take. */
+	function outlineOf$1(text) {
+		const outline = latest$1.get(text) ?? readOutline(text);
+		latest$1.delete(text);
+		latest$1.set(text, outline);
+		for (const oldest of latest$1.keys()) if (latest$1.size > REMEMBERED) latest$1.delete(oldest);
+		return outline;
+	}
+	/** The statements of a text without those of the cases that its scenario does not play. */
+	var playedStatements = ({ statements }, { cases }) => statements.filter((one) => one.case === null || one.case === cases?.shown);
+	// www/stage/scene/figure-link.ts
+	init_server_names();
+	init_fields();
+	init_scene();
+	var { pictures, controls, theme, caption: caption$1, alt, source, asked: asked$1, answers, answeredUs, isBrief, deciding, isPointed, ruleEvent, comment, atUs, playing, speed, window: zoom$2, logFrom, selection } = FIELDS.common;
+	/** The fields that belong in a figure's text. Others, such as an open dialog, describe somebody's screen. */
+	var TEXT_FIELDS = [
+		pictures,
+		...Object.values(FIELDS.figure),
+		FIELDS.play.read,
+		...Object.values(FIELDS.puzzle),
+		...[
+			atUs,
+			playing,
+			speed,
+			controls,
+			theme,
+			caption$1,
+			alt,
+			source,
+			zoom$2,
+			logFrom,
+			selection
+		],
+		...[
+			asked$1,
+			answers,
+			answeredUs,
+			isBrief,
+			deciding,
+			isPointed,
+			ruleEvent,
+			comment
+		]
+	];
+	/** The text of a figure whose fields come from a link or from attributes. Invalid fields are left out. */
+	function figureTextOf(scenario, fields) {
+		const valid = /* @__PURE__ */ new Map();
+		const names = likelyNames(scenario);
+		for (const { name, format } of TEXT_FIELDS) {
+			const value = fields.get(name);
+			if (value !== void 0 && format.read(value, names) !== void 0) valid.set(name, value);
+		}
+		return asFigureText(scenario, valid);
+	}
+	// www/features/figures/export/published.ts
+	init_engine$1();
+	init_scenario();
+	init_scene();
+	/** Makes an SVG carry the canonical text of its run, with these fields. */
+	function withTextOfRun(svg, session, fields = /* @__PURE__ */ new Map()) {
+		const scenario = session.scenario();
+		const scene = withDefaults(readScene(fields, scenario.names).stated);
+		try {
+			return withText(svg, figureTextOf(editScenario(session.text(), publishingChanges(scenario, scene)), fields));
+		} catch (thrown) {
+			if (isRefusal$1(thrown)) return svg;
+			throw thrown;
+		}
+	}
+	/** Leaves out the `expect` lines and the sentences that readers never notice. */
+	function publishingChanges(scenario, scene) {
+		if (hasSteps(scenario)) return { expects: "visible" };
+		const isSentence = ({ command }) => command.type === "say";
+		const shown = new Set(shownSentences(scenario.script.filter(isSentence), scene));
+		const script = scenario.script.filter((timed) => !isSentence(timed) || shown.has(timed));
+		return script.length < scenario.script.length ? {
+			expects: [],
+			script
+		} : { expects: [] };
+	}
+	function shownSentences(sentences, scene) {
+		const { narration, clip, storyboard, story, pictures } = scene;
+		if (storyboard || story || pictures?.includes("arrows")) return sentences;
+		if (narration === "none") return [];
+		if (!clip) return sentences;
+		const first = Math.max(0, sentences.findLastIndex(({ atUs }) => atUs <= clip.fromUs));
+		return sentences.slice(first).filter(({ atUs }) => atUs <= clip.toUs || hasInputs(scene));
 	}
 	// www/diagrams/past.ts
 	var init_past = __esmMin((() => {}));
@@ -13786,7 +18494,7 @@ isOn: optional("figure", FLAG) },
 	init_segments();
 	init_text_size();
 	init_arrow_paths();
-	var FONT_SIZE$8 = 11.5;
+	var FONT_SIZE$5 = 11.5;
 	var NARROWEST_LINE = 56;
 	/** How far a near label may be from its arrow. One that is lost at a shore is too short to have room beside it. */
 	var REACH = {
@@ -13803,7 +18511,7 @@ isOn: optional("figure", FLAG) },
 		x: box.x - WORD_GAP,
 		width: box.width + 24
 	});
-	var widthOf = (text) => textWidth(text, FONT_SIZE$8, true);
+	var widthOf = (text) => textWidth(text, FONT_SIZE$5, true);
 	/** A text on one line, and then on more. */
 	function waysToWrap(text) {
 		const ways = [[text]];
@@ -13812,7 +18520,7 @@ isOn: optional("figure", FLAG) },
 			.45,
 			.3
 		]) {
-			const lines = balanced(text, Math.max(share * textWidth(text, FONT_SIZE$8), NARROWEST_LINE), FONT_SIZE$8);
+			const lines = balanced(text, Math.max(share * textWidth(text, FONT_SIZE$5), NARROWEST_LINE), FONT_SIZE$5);
 			if (lines.length > (ways.at(-1)?.length ?? 0) && !breaksWord({ lines }, text)) ways.push(lines);
 		}
 		return ways;
@@ -13945,7 +18653,7 @@ isOn: optional("figure", FLAG) },
 			};
 		}
 	};
-	/** The arrows of a step (trace-queries/step-arrows.ts). There is at most one each way, so they need no key. */
+	/** The arrows of a step (diagrams/trace-queries/step-arrows.ts). There is at most one each way, so they need no key. */
 	var STEP_ARROWS = {
 		ringHeight: (servers) => servers < 5 ? 0 : 210,
 		drawsArrows: true,
@@ -13987,7 +18695,7 @@ isOn: optional("figure", FLAG) },
 		}))),
 		flaws: unsaidRounds(arrows, labels),
 		labels,
-		draw: (texts) => [...arrows.map((arrow) => drawArrow$1(arrow, texts)), ...[...key, ...labels].flatMap(({ lines, box, round: one }) => lines.map((line, i) => b`<text class="round-label ${colourOf(one)}" x=${round$1(box.x + box.width / 2)} y=${round$1(box.y + 12 + i * 13)} font-size=${FONT_SIZE$8}>${line}</text>`))]
+		draw: (texts) => [...arrows.map((arrow) => drawArrow$1(arrow, texts)), ...[...key, ...labels].flatMap(({ lines, box, round: one }) => lines.map((line, i) => b`<text class="round-label ${colourOf(one)}" x=${round$1(box.x + box.width / 2)} y=${round$1(box.y + 12 + i * 13)} font-size=${FONT_SIZE$5}>${line}</text>`))]
 	});
 	/** Words are clear if each link has one arrow, or if there is only a request and its reply. */
 	function needsNumbers(rounds) {
@@ -14006,7 +18714,7 @@ isOn: optional("figure", FLAG) },
 	function flowedKey(rounds, width, widestItem) {
 		const lines = [];
 		for (const [i, one] of rounds.entries()) {
-			const text = fitted([`${i + 1}. ${one.text}`, `${i + 1}. ${one.brief}`], widestItem, FONT_SIZE$8, true);
+			const text = fitted([`${i + 1}. ${one.text}`, `${i + 1}. ${one.brief}`], widestItem, FONT_SIZE$5, true);
 			const item = {
 				text,
 				x: 0,
@@ -14648,7 +19356,7 @@ isOn: optional("figure", FLAG) },
 		if (isHidden(author, "heartbeats") && isOfHeartbeat && reply?.purpose !== "entries") return false;
 		return !isHidden(author, message.from) && !isHidden(author, message.to);
 	}
-	var isClient, unwrapped, isReply, bodyOf, hasType, isVote$1, termOf$1, arrivalOf, hasJustLeft, isRoutine$3, isEmpty$1, isLost$1, VARYING_FIELDS;
+	var isClient, unwrapped, isReply, bodyOf, hasType, isVote$1, termOf, arrivalOf, hasJustLeft, isRoutine$2, isEmpty, isLost$1, VARYING_FIELDS;
 	var init_transmission = __esmMin((() => {
 		init_appearance();
 		isClient = (name) => name.startsWith("C");
@@ -14659,14 +19367,14 @@ isOn: optional("figure", FLAG) },
 		hasType = (message, ...types) => types.some((type) => bodyOf(message)?.type === type);
 		/** Whether it is the reply to a request for a vote or a pre-vote. */
 		isVote$1 = (message) => "granted" in (bodyOf(message) ?? {});
-		termOf$1 = ({ packet }) => packet.type === "Raft" ? packet.message.term : null;
+		termOf = ({ packet }) => packet.type === "Raft" ? packet.message.term : null;
 		/** The number of the event that delivered a message; infinite if none did. */
 		arrivalOf = ({ end }) => end?.event.type === "Delivered" ? end.seq : 1e400;
 		/** Whether a message has covered less than a third of its way. One that a step stops at is halfway. */
 		hasJustLeft = ({ sent, end, isHeld }, atUs) => !isHeld && "arrivesUs" in sent.event && 3 * (atUs - sent.atUs) < sent.event.arrivesUs - sent.atUs && (end?.atUs ?? 1e400) > atUs;
 		/** Heartbeats, commits and the successful replies to them: what a leader's timer causes again and again. */
-		isRoutine$3 = ({ isHeartbeat, purpose }) => isHeartbeat || purpose === "commit";
-		isEmpty$1 = (message) => isRoutine$3(message) || message.purpose === "probe";
+		isRoutine$2 = ({ isHeartbeat, purpose }) => isHeartbeat || purpose === "commit";
+		isEmpty = (message) => isRoutine$2(message) || message.purpose === "probe";
 		isLost$1 = ({ end }) => end?.event.type === "Lost";
 		/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
 		VARYING_FIELDS = /* @__PURE__ */ new Set([
@@ -14801,147 +19509,6 @@ isOn: optional("figure", FLAG) },
 		noBecause = (ui, reason) => labelOf$1(ui, "#: #", labelOf$1(ui, "no"), reason);
 		/** Why a participant of two-phase commit votes no. */
 		noVoteText = (ui, { type }) => labelOf$1(ui, type === "Locked" ? "the key is locked" : "already decided");
-	}));
-	// www/diagrams/changes/compare.ts
-	/** The servers and clients of `frame` that differ. Beside its log, a server shows only its term and whether it runs or leads. */
-	function participantDifferences(other, frame, hasCluster) {
-		const look = hasCluster ? statusOf : ({ up, role }) => `${up} ${role === "leader"}`;
-		const found = [];
-		for (const server of frame.servers) {
-			const { id, term, role } = server;
-			const old = serverIn(other, id);
-			if (!old || look(old) !== look(server)) found.push({
-				id,
-				isMinor: false
-			});
-			else if (old.term !== term) found.push({
-				id,
-				isMinor: role === "follower"
-			});
-			else if (hasCluster && membership(old, asKnownTo(id, other)) !== membership(server, asKnownTo(id, frame))) found.push({
-				id,
-				isMinor: true
-			});
-		}
-		for (const client of hasCluster ? frame.clients : []) {
-			const old = other.clients.find(({ id }) => id === client.id);
-			const [op, oldOp] = [shownOp(client), old && shownOp(old)];
-			if (op && answerOf$3(op) !== (oldOp && answerOf$3(oldOp))) found.push({
-				id: client.id,
-				isMinor: op.outcome === "waiting" && op.nth !== oldOp?.nth
-			});
-		}
-		return found;
-	}
-	/** The servers whose lease or saved vote differs, if one of the cluster's `layers` draws it. */
-	function layerDifferences(other, frame, layers, ui) {
-		const found = [];
-		for (const layer of layers) for (const server of frame.servers) {
-			const old = serverIn(other, server.id);
-			const text = layerText(layer, server, ui);
-			if (old && text && text !== layerText(layer, old, ui)) found.push({
-				id: server.id,
-				isMinor: false,
-				detail: {
-					layer,
-					text
-				}
-			});
-		}
-		return found;
-	}
-	function layerText(layer, server, ui) {
-		if (layer === "leases" && server.up && server.role === "leader") return labelOf$1(ui, server.leaseLeft ? "lease" : "no lease");
-		if (layer !== "disks") return "";
-		const { term, votedFor } = server.onDisk ?? server;
-		const vote = votedFor ? `, ${labelOf$1(ui, "voted for #", nameOf$1(ui, votedFor))}` : "";
-		return labelOf$1(ui, "# (#)", labelOf$1(ui, "term #", term) + vote, labelOf$1(ui, "on disk"));
-	}
-	/** The entries and snapshots of `frame` that `other` lacks, or that only one of the two knows to be committed. */
-	function entryDifferences(other, frame) {
-		const committed = [other, frame].map(({ servers }) => Math.max(...servers.map(committedIn)));
-		const found = [];
-		for (const server of frame.servers) {
-			const { id, snapshot, log } = server;
-			const old = serverIn(other, id);
-			if (snapshot && snapshot.lastIndex !== old?.snapshot?.lastIndex) found.push({
-				id,
-				index: snapshot.lastIndex,
-				isMinor: false
-			});
-			for (const cell of log) {
-				const { index, operation } = cell;
-				const former = entryAt(old, index);
-				const isMinor = operation !== void 0 && isRead(operation);
-				if (!old || index > old.lastIndex || former && !isSameEntry(former, cell)) found.push({
-					id,
-					index,
-					isMinor
-				});
-				else if (index <= committedIn(old) !== index <= committedIn(server)) found.push({
-					id,
-					index,
-					isMinor: isMinor || index <= Math.min(...committed)
-				});
-			}
-		}
-		return found;
-	}
-	/** The entries of `before` that their servers no longer have. A snapshot keeps those that it covers. */
-	function deletedEntries(before, after, ui) {
-		const deleted = [];
-		for (const { id, snapshot, log } of before.servers) {
-			const now = serverIn(after, id);
-			if (!now) continue;
-			if (snapshot && snapshot.lastIndex > now.lastIndex) deleted.push({
-				server: id,
-				index: snapshot.lastIndex,
-				term: snapshot.lastTerm,
-				text: "snapshot"
-			});
-			for (const cell of log.filter((one) => isGone(one, now))) {
-				const text = isInitialEntry(cell) ? "" : entryText$1(cell, ui);
-				deleted.push({
-					server: id,
-					index: cell.index,
-					term: cell.term,
-					text
-				});
-			}
-		}
-		return deleted;
-	}
-	function isGone(cell, server) {
-		const { snapshot, lastIndex } = server;
-		const successor = entryAt(server, cell.index);
-		if (successor) return !isSameEntry(cell, successor);
-		return cell.index > lastIndex || cell.index === snapshot?.lastIndex && cell.term !== snapshot.lastTerm;
-	}
-	var committedIn, serverIn, entryAt, isSameEntry, statusOf, answerOf$3;
-	var init_compare = __esmMin((() => {
-		init_operation();
-		init_quorum();
-		init_appearance();
-		init_client();
-		init_islands();
-		init_entries();
-		committedIn = (server) => server.committedAtStop ?? server.commitIndex;
-		serverIn = ({ servers }, id) => servers.find((server) => server.id === id);
-		entryAt = (server, index) => server?.log.find((cell) => cell.index === index);
-		/** If a rule is off, two entries can have the same index and term. */
-		isSameEntry = (a, b) => a.term === b.term && a.text === b.text;
-		statusOf = ({ up, unpowered, paused, role }) => [
-			up,
-			unpowered,
-			paused,
-			role
-		].join();
-		answerOf$3 = ({ text, outcome, value, stale }) => [
-			text,
-			outcome,
-			value,
-			stale
-		].join();
 	}));
 	// www/diagrams/appearance/joined-outline.ts
 	/** The horizontal edges at a height, each with the position of its second corner. */
@@ -15208,8 +19775,8 @@ isOn: optional("figure", FLAG) },
 	var DOT_PITCH, WIDEST_COUNT, VOTERS, MESSAGE_ROOM, outline, CORNER$1;
 	var init_voters = __esmMin((() => {
 		init_lit_html();
-		init_quorum();
 		init_engine();
+		init_quorum();
 		init_appearance();
 		init_compare();
 		init_zones();
@@ -15275,10 +19842,10 @@ isOn: optional("figure", FLAG) },
 		return frame.servers.filter((s) => alikeOf(s).every((id) => members.includes(id))).map(({ id }) => id);
 	}
 	/** A text above or below some servers, within a range of x. `share` says where among them, from 0 at the left to 1. */
-	function caption$1(ways, members, isBelow, [left, right], view, share = .5) {
+	function caption(ways, members, isBelow, [left, right], view, share = .5) {
 		const { layout } = view;
-		const text = fitted(ways, right - left, FONT_SIZE$7, true);
-		const half = textWidth(text, FONT_SIZE$7, true) / 2;
+		const text = fitted(ways, right - left, FONT_SIZE$4, true);
+		const half = textWidth(text, FONT_SIZE$4, true) / 2;
 		const xs = members.filter((id) => layout.names.includes(id)).map((id) => centreOf(id, layout).x);
 		const wanted = xs.length > 0 ? Math.min(...xs) + share * (Math.max(...xs) - Math.min(...xs)) : left;
 		const at = {
@@ -15287,7 +19854,7 @@ isOn: optional("figure", FLAG) },
 		};
 		return {
 			box: lineBox(at, 2 * half),
-			drawn: b`<text x=${at.x} y=${at.y} font-size=${FONT_SIZE$7}>${text}</text>`
+			drawn: b`<text x=${at.x} y=${at.y} font-size=${FONT_SIZE$4}>${text}</text>`
 		};
 	}
 	/** The sets for a screen reader. */
@@ -15300,7 +19867,7 @@ isOn: optional("figure", FLAG) },
 			both
 		].filter((text) => text !== null);
 	}
-	var FONT_SIZE$7, NONE$1, membersOf, inBoth, QUORUMS;
+	var FONT_SIZE$4, NONE$1, membersOf, inBoth, QUORUMS;
 	var init_quorums = __esmMin((() => {
 		init_lit_html();
 		init_appearance();
@@ -15313,7 +19880,7 @@ isOn: optional("figure", FLAG) },
 		init_text_size();
 		init_types();
 		init_voters();
-		FONT_SIZE$7 = 11.5;
+		FONT_SIZE$4 = 11.5;
 		NONE$1 = {
 			commit: null,
 			election: null
@@ -15347,11 +19914,11 @@ isOn: optional("figure", FLAG) },
 				const texts = textsOf$3(quorums, ui);
 				const right = layout.size.width - 4;
 				const shared = texts.both ? [texts.both, labelOf$1(ui, "# in both", inBoth(quorums).length)] : [];
-				const spare = right - 20 - textWidth(texts.election ?? "", FONT_SIZE$7, true);
-				const least = shared.length > 0 ? textWidth(fitted(shared, Math.max(spare, 70), FONT_SIZE$7, true), FONT_SIZE$7, true) + 16 : 0;
-				const commit = texts.commit && caption$1([texts.commit], membersOf(quorums.commit), false, [4, right], view);
-				const election = texts.election && caption$1([texts.election], membersOf(quorums.election), true, [4 + least, right], view, 1);
-				const both = election && texts.both && caption$1(shared, inBoth(quorums), true, [4, election.box.x - 10], view);
+				const spare = right - 20 - textWidth(texts.election ?? "", FONT_SIZE$4, true);
+				const least = shared.length > 0 ? textWidth(fitted(shared, Math.max(spare, 70), FONT_SIZE$4, true), FONT_SIZE$4, true) + 16 : 0;
+				const commit = texts.commit && caption([texts.commit], membersOf(quorums.commit), false, [4, right], view);
+				const election = texts.election && caption([texts.election], membersOf(quorums.election), true, [4 + least, right], view, 1);
+				const both = election && texts.both && caption(shared, inBoth(quorums), true, [4, election.box.x - 10], view);
 				const set = (quorum, isBelow, text) => b`<g class=${classes("quorum", termClass(quorum.term), isBelow && "of-election")}>
         <path class=${classes("set", layout.grounds.some(isLand) && "on-land")} d=${outline(drawnMembers(quorum, view), isBelow, view)} />${text}</g>`;
 				return {
@@ -15538,16 +20105,16 @@ isOn: optional("figure", FLAG) },
 		return stored.includes(key) ? key : stored[0] ?? key;
 	}
 	// www/diagrams/appearance/build.ts
-	var cache$2 = /* @__PURE__ */ new Map();
+	var cache$1 = /* @__PURE__ */ new Map();
 	/** More than the figures of a long article. An author who types a name adds one with each key. */
-	var MOST_CACHED$1 = 64;
+	var MOST_CACHED = 64;
 	/** Equal fields give the same object, so that the diagrams can tell when to draw again. */
 	function appearanceOf(fields) {
 		const lacksLayers = EXTRA_LAYERS.value === null && needsExtraLayers(fields.show ?? []);
 		const key = JSON.stringify([fields, lacksLayers]);
-		const appearance = cache$2.get(key) ?? build(fields);
-		if (cache$2.size >= MOST_CACHED$1) cache$2.clear();
-		cache$2.set(key, appearance);
+		const appearance = cache$1.get(key) ?? build(fields);
+		if (cache$1.size >= MOST_CACHED) cache$1.clear();
+		cache$1.set(key, appearance);
 		return appearance;
 	}
 	function build(fields) {
@@ -15573,37 +20140,7 @@ isOn: optional("figure", FLAG) },
 			hasLabelsBeside
 		};
 	}
-	// www/engine/sliced.ts
-	/** Does all of the work at once, for callers that have no page or know that it is short. */
-	function finish(work) {
-		for (;;) {
-			const step = work.next();
-			if (step.done) return step.value;
-		}
-	}
-	/** Simulates until a time, the end of the run, or `isEnough`. The playhead stays. */
-	function* simulate(session, untilUs, isEnough = () => false) {
-		let knownUs = -1;
-		while (!isEnough()) {
-			const [beforeUs, count] = [knownUs, session.eventCount()];
-			knownUs = session.lookAhead(Math.min(untilUs, Math.round(GROWTH$1 * knownUs) + STEP_US$1), STEP_MS);
-			if (!(session.eventCount() > count) && (knownUs === beforeUs || knownUs >= untilUs)) return;
-			yield knownUs / Math.max(1, untilUs);
-		}
-	}
-	/** Like `Session.seek`. */
-	function* seekInSlices(session, atUs) {
-		yield* simulate(session, atUs);
-		session.seek(atUs);
-	}
-	var STEP_MS, GROWTH$1, STEP_US$1;
-	var init_sliced = __esmMin((() => {
-		STEP_MS = 5;
-		/** A step also ends when the run has grown by this factor and this time. That bounds it on a fast machine, and in `raft picture`, which has no clock. */
-		[GROWTH$1, STEP_US$1] = [1.15, 1e5];
-	}));
-	// www/explain/disabled-rules.ts
-	init_sliced();
+	// www/run/explain/disabled-rules.ts
 	init_scenario();
 	init_phrase();
 	/** The rules that are off at some time until `toUs`. One that is on again counts too, because its harm can show later. */
@@ -15631,645 +20168,7 @@ isOn: optional("figure", FLAG) },
 		if (rules.length > MOST_NAMED$5) names.push(label("# more", rules.length - MOST_NAMED$5));
 		return label(rules.length > 1 ? "Raft rules off: #" : "Raft rule off: #", names.join(", "));
 	}
-	// www/engine/trace-reader.ts
-	/** Whether the event list shows an event at a level. `isLarge` tells whether the run is that of a large cluster. */
-	function isShownAt(event, level, isLarge = () => false) {
-		const rank = {
-			story: 0,
-			messages: 1,
-			everything: 2
-		};
-		return rank[isRoutine$2(event) && isLarge() ? "messages" : levelOf(event)] <= rank[level];
-	}
-	/** The first level that shows an event. */
-	function levelOf(event) {
-		switch (event.type) {
-			case "TimerFired": return event.timer === "election" ? "story" : "everything";
-			case "ReminderSet":
-			case "ReminderFired":
-			case "TimerSet":
-			case "TimerStopped":
-			case "Written":
-			case "Kept":
-			case "Synced":
-			case "Applied":
-			case "Steered": return "everything";
-			case "Sent":
-			case "Duplicated":
-			case "Delivered":
-			case "Queued": return "messages";
-			case "Lost": return event.because === "suppressed" ? "everything" : "messages";
-			case "Said": return event.text === "" ? "everything" : "story";
-			case "Noted": return levelOfNote(event.note);
-			default: return "story";
-		}
-	}
-	function levelOfNote(note) {
-		switch (note.type) {
-			case "Progress":
-			case "Ignored": return "everything";
-			case "LeaderKnown": return "messages";
-			default: return "story";
-		}
-	}
-	var MOST_CACHED, FATE_SEARCH_LIMIT, SEARCH_LIMIT, VOTE_NOTES, TraceReader, isLargeCluster, isRoutine$2;
-	var init_trace_reader = __esmMin((() => {
-		init_engine();
-		init_scenario();
-		/** The number of events that are cached. The oldest chunks are dropped first. */
-		MOST_CACHED = 32768;
-		/** How many events the search for a message's fate reads, from the event that sent it. */
-		FATE_SEARCH_LIMIT = 8e3;
-		/** How many events a search reads per requested event. Without a limit, a long stretch without matching events would block the page. */
-		SEARCH_LIMIT = 100;
-		VOTE_NOTES = [
-			"VoteGranted",
-			"VoteRefused",
-			"VoteCounted"
-		];
-		/** Reads the trace of one branch. History never changes, so a full chunk stays valid. */
-		TraceReader = class {
-			#source;
-			#chunkSize;
-			#chunks = /* @__PURE__ */ new Map();
-			/** The scenario when so many events were known. Each command of the reader adds events. */
-			#known = {
-				events: -1,
-				scenario: NO_SCENARIO
-			};
-			/** Larger chunks are faster for a reader that needs every event. */
-			constructor(source, chunkSize = 16) {
-				this.#source = source;
-				this.#chunkSize = chunkSize;
-			}
-			event(seq) {
-				if (seq < 0) return null;
-				return this.#chunk(Math.floor(seq / this.#chunkSize))[seq % this.#chunkSize] ?? null;
-			}
-			operation(op) {
-				return this.#source.operation(op);
-			}
-			purpose(seq) {
-				return this.#source.messages(seq, 1)[0]?.purpose;
-			}
-			scenario() {
-				const events = this.#source.eventCount();
-				if (events !== this.#known.events) this.#known = {
-					events,
-					scenario: this.#source.scenario()
-				};
-				return this.#known.scenario;
-			}
-			/** The event by which a message arrived or was lost; `null` if it is not known. `seq` is the event that sent the message. */
-			fateOf(message, seq) {
-				for (let at = seq + 1; at < seq + FATE_SEARCH_LIMIT; at++) {
-					const event = this.event(at);
-					if (event === null) return null;
-					const { type } = event.event;
-					if ((type === "Delivered" || type === "Lost") && event.event.message === message) return event;
-				}
-				return null;
-			}
-			/** At most `count` events of a level from `first` up to `seq`, without `seq`, in order. A larger `count` also searches further back. */
-			before(seq, level, count, first = 0) {
-				const found = [];
-				const isLarge = () => isLargeCluster(this.event(0));
-				const last = Math.min(seq, this.#source.eventCount()) - 1;
-				for (let at = last; at >= first && at > last - count * SEARCH_LIMIT && found.length < count; at--) {
-					const event = this.event(at);
-					if (event && isShownAt(event.event, level, isLarge)) found.push(event);
-				}
-				return found.reverse();
-			}
-			/** At most `count` known events of a level, from `seq` on. */
-			from(seq, level, count) {
-				const found = [];
-				const isLarge = () => isLargeCluster(this.event(0));
-				const end = Math.min(this.#source.eventCount(), seq + count * SEARCH_LIMIT);
-				for (let at = seq; at < end && found.length < count; at++) {
-					const event = this.event(at);
-					if (event && isShownAt(event.event, level, isLarge)) found.push(event);
-				}
-				return found;
-			}
-			#chunk(number) {
-				const cached = this.#chunks.get(number);
-				if (cached?.length === this.#chunkSize) return cached;
-				if (cached && cached.length >= this.#source.eventCount() - number * this.#chunkSize) return cached;
-				const chunk = this.#source.events(number * this.#chunkSize, this.#chunkSize);
-				this.#chunks.delete(number);
-				this.#chunks.set(number, chunk);
-				const oldest = this.#chunks.keys().next();
-				if (this.#chunks.size * this.#chunkSize > MOST_CACHED && !oldest.done) this.#chunks.delete(oldest.value);
-				return chunk;
-			}
-		};
-		/** Whether a run that begins with this event has so many servers that its story leaves out what each follower does. */
-		isLargeCluster = (first) => first?.event.type === "Began" && first.event.servers > 9;
-		/** Whether nearly every server has such an event, for each entry or each election. */
-		isRoutine$2 = (event) => event.type === "Committed" || event.type === "Noted" && (VOTE_NOTES.includes(event.note.type) || event.note.type === "Became" && event.note.role === "follower");
-	}));
-	// www/explain/claims.ts
-	var subjectsOf, mentions$1, hasRole, readClaims;
-	var init_claims = __esmMin((() => {
-		/** The servers and clients that these claims are about. */
-		subjectsOf = (claims) => [...new Set(claims.flatMap((claim) => [...claim.names, ...claim.type === "votedFor" ? [claim.candidate] : []]))];
-		mentions$1 = (...names) => ({
-			type: "mentions",
-			names
-		});
-		/** These servers have this role, and perhaps this term. */
-		hasRole = (names, is, term) => [{
-			type: "role",
-			names,
-			is
-		}, ...term === void 0 ? [] : [{
-			type: "term",
-			names,
-			term
-		}]];
-		/** To judge a read, the reader compares the values of all servers. So none of them is singled out. */
-		readClaims = (key, hasLeases) => [{
-			type: "value",
-			names: [],
-			key
-		}, ...hasLeases ? [{
-			type: "lease",
-			names: []
-		}] : []];
-	}));
-	// www/explain/phrases.ts
-	function writeName(operation) {
-		if ((!("value" in operation) || operation.value === null) && !operation.words) return phraseOf("del #", verbatim(operation.key));
-		return verbatim(operationLabel(operation));
-	}
-	/** `A, B or C` */
-	function listOf$1(items, last = "and") {
-		let list = items[0] ?? "";
-		for (const [i, item] of items.entries()) if (i > 0) list = [i === items.length - 1 ? `# ${last} #` : "#, #", [list, item]];
-		return list;
-	}
-	var phraseOf, verbatim, named$5, termOf;
-	var init_phrases = __esmMin((() => {
-		init_operation();
-		/** `Known` are the labels that have a translation where the phrase is rendered. */
-		phraseOf = (label, ...values) => [label, values.map((value) => typeof value === "number" ? String(value) : value)];
-		/** A key, a value or an author's words. No name or emphasis applies inside them. */
-		verbatim = (words) => ({
-			type: "command",
-			words
-		});
-		/** A server or a client, by its id. */
-		named$5 = (id) => ({
-			type: id.startsWith("S") ? "server" : "client",
-			words: id
-		});
-		/** The number of a term. */
-		termOf = (term) => ({
-			type: "term",
-			words: String(term),
-			term
-		});
-	}));
-	// www/explain/rules-off.ts
-	/** The rule that a setting switches, and whether it is off then. Empty for other settings. */
-	function switchOf({ name, scope, value }) {
-		if (name === "sync-every") return [{
-			rule: name,
-			isOff: value !== 0
-		}];
-		return name === "rule" ? [{
-			rule: String(scope),
-			isOff: value === "off"
-		}] : [];
-	}
-	var rulesOffIn;
-	var init_rules_off = __esmMin((() => {
-		/** The rules that are off at the time of a frame. */
-		rulesOffIn = ({ settings }) => new Set(settings.flatMap(switchOf).flatMap(({ rule, isOff }) => isOff ? [rule] : []));
-	}));
-	// www/explain/wording.ts
-	/** A sentence about the state of these servers, which can be true while they are down or paused. */
-	function stateSentence(names, clause, ...asides) {
-		const said = narrated(clause, ...asides);
-		const [name, other] = names;
-		if (!name || other || typeof clause === "string" || "type" in clause) return said;
-		const [label, [, ...values]] = clause;
-		return {
-			...said,
-			subject: {
-				name,
-				withPronoun: [label, [phraseOf("it|server"), ...values]]
-			}
-		};
-	}
-	/** The same statement with other sentences after its first. */
-	function withNewAside(said, asides) {
-		const aside = plainText(rendered(asides, {})) || null;
-		return {
-			...said,
-			aside,
-			phrases: said.phrases?.isNarrated ? {
-				...said.phrases,
-				asides
-			} : said.phrases
-		};
-	}
-	/** Servers or clients: `S1, S2 and S3`, `S1–S50 and C1`. */
-	function namesOf$1(names) {
-		return listOf$1(shortList(names).map((name) => name.includes("–") ? phraseOf("#–#", ...name.split("–").map(named$5)) : named$5(name)));
-	}
-	/** How many of the voters are counted: `two of five votes`. During joint consensus, `two of three old and one of three new voters`. */
-	function shareOf(sets, noun = "any") {
-		const [current, old] = sets.map(({ counted, voters }) => [counted.length, voters.length].map(numberOf$1));
-		if (!current) return "";
-		if (!old) return phraseOf(SHARES$1[noun], ...current);
-		return phraseOf("# of # old and # of # new voters|share", ...old, ...current);
-	}
-	/** `entry 4`, `entries 4–6` */
-	function entriesOf$3(first, last = first) {
-		return {
-			type: "indexes",
-			words: first === last ? phraseOf("entry #", first) : phraseOf("entries #–#", first, last),
-			first,
-			last
-		};
-	}
-	/** An entry, by the text that a log shows for it. */
-	function entryName(text) {
-		if (text === "no-op") return phraseOf("#|noop", verbatim(text));
-		return text === "a configuration" ? phraseOf("a configuration|entry") : printed(text);
-	}
-	/** Finds the typed values in what the engine has only as text, such as the evidence of a violation. */
-	function printed(text) {
-		const parts = [];
-		let end = 0;
-		for (const { 0: words, index, groups = {} } of text.matchAll(PRINTED_VALUE)) {
-			const { command, id, term, first, last = first } = groups;
-			let value = words;
-			if (command) value = verbatim(command);
-			else if (id) value = named$5(id);
-			else if (term) value = termOf(Number(term));
-			else if (words === `entry ${first}`) value = entriesOf$3(Number(first));
-			else if (first) value = {
-				type: "indexes",
-				words,
-				first: Number(first),
-				last: Number(last)
-			};
-			parts.push(text.slice(end, index), value);
-			end = index + words.length;
-		}
-		parts.push(text.slice(end));
-		return ["#".repeat(parts.length), parts];
-	}
-	var englishName, sentence, asidesOf, NUMBERS, numberOf$1, allServersOf, SHARES$1, PRINTED_VALUE;
-	var init_wording = __esmMin((() => {
-		init_phrase();
-		init_t();
-		init_caption();
-		init_format();
-		init_phrases();
-		/** The same for a part of a sentence. */
-		englishName = (phrase) => plainText(rendered([phrase], {}, true));
-		/** A sentence in which these servers or clients act or wait. They are the first value of its clause. */
-		sentence = (names, clause, ...asides) => ({
-			...stateSentence(names, clause, ...asides),
-			actors: names
-		});
-		/** The sentences after the first, as far as they are shown. */
-		asidesOf = ({ aside, phrases }) => aside && phrases?.asides || [];
-		NUMBERS = [
-			translatable("none|number"),
-			translatable("one|number"),
-			translatable("two|number"),
-			translatable("three|number"),
-			translatable("four|number"),
-			translatable("five|number"),
-			translatable("six|number"),
-			translatable("seven|number"),
-			translatable("eight|number"),
-			translatable("nine|number")
-		];
-		/** English spells out a small number. */
-		numberOf$1 = (n) => NUMBERS[n] ? phraseOf(NUMBERS[n]) : String(n);
-		allServersOf = (n) => n === 2 ? phraseOf("both servers") : phraseOf("all # servers", numberOf$1(n));
-		SHARES$1 = {
-			any: translatable("# of #|share"),
-			servers: translatable("# of # servers|share"),
-			votes: translatable("# of # votes|share"),
-			disks: translatable("# of # disks|share"),
-			copies: translatable("# of # copies on disk|share")
-		};
-		/** A quotation is matched so that it is skipped: it has the author's words. */
-		PRINTED_VALUE = /“.*?”|(?<command>[^\s(]+=\S*[^\s.,:;)]|\bno-op\b|\bdel \w+)|\b(?<id>[SC]\d+)\b|(?<=\b[Tt]erm )(?<term>\d+)|\b[Ee]ntr(?:y|ies) (?<first>\d+)(?:(?:–| to | and )(?<last>\d+))?/g;
-	}));
-	// www/explain/summary.ts
-	/** Names the leader, servers that wrongly act as leader, servers that do not run, and groups without a majority. */
-	function narratedSummary(frame) {
-		const { servers, protocol } = frame;
-		const idsOf = (condition) => servers.filter(condition).map(({ id }) => id);
-		const stopped = [
-			about$1(idsOf(({ up }) => !up), translatable("# is down"), translatable("# are down")),
-			about$1(idsOf(({ up, paused }) => up && paused), translatable("# is paused"), translatable("# are paused")),
-			about$1(idsOf((server) => waitsForDisk(server, frame)), translatable("# is waiting for its disk"), translatable("# are waiting for their disks"))
-		];
-		return resultCaption({
-			clauses: (protocol === "raft" ? [
-				...leaders(frame),
-				...stopped,
-				...minorities(frame),
-				...unansweredLeaders(frame)
-			] : [phraseOf("# is the coordinator", named$5("S1")), ...stopped]).filter((one) => one !== ""),
-			asides: [],
-			isNarrated: true
-		});
-	}
-	function leaders(frame) {
-		const acting = leadersOf$1(frame);
-		const off = rulesOffIn(frame);
-		const isPowerless = (server) => isDeposed(server, frame) && !COMMIT_RULES.some((rule) => off.has(rule));
-		const powerless = acting.filter(isPowerless).map(({ id }) => id);
-		const others = acting.filter(({ id }) => !powerless.includes(id));
-		const term = leaderOf({
-			...frame,
-			servers: others
-		})?.term;
-		const current = others.filter((server) => server.term === term).map(({ id }) => id);
-		return [
-			term === void 0 ? noLeader$1(frame) : leading(current, term),
-			...others.filter((server) => server.term !== term && !server.paused).map(({ id, term }) => phraseOf("# also acts as leader, in term #", named$5(id), termOf(term))),
-			about$1(powerless, translatable("# believes it is the leader, but cannot commit new entries"), translatable("# believe they are the leader, but cannot commit new entries"))
-		];
-	}
-	function noLeader$1({ servers }) {
-		const [newest] = servers.filter(({ up, paused, role }) => up && !paused && role === "candidate").sort((a, b) => b.term - a.term);
-		return newest ? phraseOf("there is no leader: # is requesting votes in term #", named$5(newest.id), termOf(newest.term)) : phraseOf("there is no leader");
-	}
-	/** A sentence for each leader whose side has a majority, but which cut links or paused followers keep from committing. */
-	function unansweredLeaders(frame) {
-		const sentences = [];
-		for (const leader of leadersOf$1(frame)) {
-			const { id, paused, configuration } = leader;
-			const side = frame.sides[frame.groups?.findIndex((group) => group.includes(id)) ?? 0];
-			if (paused || isDeposed(leader, frame) || side?.canCommit === false) continue;
-			if (rulesOffIn(frame).has("removed-does-not-count")) continue;
-			const reached = reachedBy(frame, id);
-			if (isMajority$1(majorities(configuration, reached, "commit"))) continue;
-			sentences.push(phraseOf(reached.length > 1 ? "# gets too few replies, so it cannot commit new entries" : "# gets no replies, so it cannot commit new entries", named$5(id)));
-		}
-		return sentences;
-	}
-	/** A sentence for each group of servers that can reach each other and have no majority. */
-	function minorities(frame) {
-		const grouped = frame.groups?.flat() ?? [];
-		return frame.sides.map((side, i) => {
-			const group = frame.groups?.[i] ?? [];
-			const members = frame.servers.filter(({ id, up }) => up && (group.includes(id) || !grouped.includes(id)));
-			return members.some((server) => isDeposed(server, frame)) ? "" : minority(side, members.map(({ id }) => id));
-		});
-	}
-	function minority({ hasMajority, canElect, canCommit }, ids) {
-		if (hasMajority) return "";
-		const possible = [];
-		if (canElect) possible.push(phraseOf("win a new election"));
-		if (canCommit) possible.push(phraseOf("commit new entries"));
-		return possible.length === 0 ? about$1(ids, translatable("# has no majority, so it cannot win a new election or commit new entries"), translatable("# have no majority, so they cannot win a new election or commit new entries")) : about$1(ids, translatable("# has no majority, but can #, because that rule is off"), translatable("# have no majority, but can #, because that rule is off"), listOf$1(possible));
-	}
-	var summary, about$1, COMMIT_RULES, leading;
-	var init_summary = __esmMin((() => {
-		init_t();
-		init_caption();
-		init_format();
-		init_phrases();
-		init_quorum();
-		init_rules_off();
-		init_server_health();
-		init_wording();
-		summary = (frame) => narratedSummary(frame).text;
-		about$1 = (ids, ofOne, ofSeveral, ...values) => ids.length === 0 ? "" : phraseOf(verb(ids, ofOne, ofSeveral), namesOf$1(ids), ...values);
-		/** While one of these rules is off, a leader may commit entries although a majority is in a higher term. */
-		COMMIT_RULES = ["commit-majority", "removed-does-not-count"];
-		leading = (ids, term) => phraseOf(verb(ids, "# is the leader in term #", "# are all leaders in term #"), namesOf$1(ids), termOf(term));
-	}));
-	// www/explain/timing.ts
-	function badTiming(settings) {
-		if (exceptions(settings, "election-timeout").length > 0) return null;
-		const timeout = settingValue(settings, "election-timeout");
-		const latency = settingValue(settings, "latency");
-		const heartbeatUs = settingValue(settings, "heartbeat");
-		const doLeadersLast = timeout.maxUs >= heartbeatUs;
-		const whyDeposed = doLeadersLast ? null : phraseOf("the timeout is shorter than the # between heartbeats", duration(heartbeatUs));
-		let cause = whyDeposed;
-		if (timeout.maxUs < 2 * latency.minUs) cause = phraseOf("the timeout expires before a vote can come back");
-		else if (timeout.maxUs - timeout.minUs < latency.minUs) cause = phraseOf("the timeouts are so similar that the votes split");
-		else if (!doLeadersLast && (timeout.minUs + timeout.maxUs) / 2 <= 2 * latency.maxUs) cause = phraseOf("servers often time out before an election can finish");
-		return cause === null ? null : {
-			doLeadersLast,
-			cause,
-			whyDeposed
-		};
-	}
-	var init_timing = __esmMin((() => {
-		init_settings$1();
-		init_format();
-		init_phrases();
-	}));
-	// www/explain/outcome.ts
-	/** While the cluster is not settled, this leaves out what would come and go with each write. */
-	function outcome$1(frame, isSettled = true) {
-		const { servers, clients } = frame;
-		if (!isAboutSides(frame)) return {
-			...narratedSummary(frame),
-			claims: [],
-			repeatsAnalysis: false
-		};
-		const { claims = [], ...words } = problemOf(frame) ?? led(frame, isSettled);
-		return {
-			...NO_CAPTION,
-			repeatsAnalysis: false,
-			...words,
-			claims: [...claims, mentions$1(...idsOf([...servers, ...clients]))]
-		};
-	}
-	/** A leader has a client's write, and too few servers for it. */
-	function stuckWrite(frame) {
-		if (badTiming(frame.settings)?.doLeadersLast === false) return null;
-		for (const server of leadersOf$1(frame)) {
-			const { id, log, commitIndex, configuration } = server;
-			const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === "command");
-			if (!entry || hasMajority(frame, id)) continue;
-			const reached = shareOf(majorities(configuration, reachedBy(frame, server.id)), "servers");
-			const able = ableLeader(frame);
-			const other = able && able.term > server.term ? able.id : void 0;
-			return {
-				...narrated(phraseOf("# reaches only #, so it cannot commit #", named$5(id), reached, entryName(entry.text)), other ? phraseOf("# leads the majority", named$5(other)) : null),
-				claims: [...hasRole(other ? [id, other] : [id], "leader"), {
-					type: "entry",
-					names: [id],
-					index: entry.index,
-					is: "open"
-				}]
-			};
-		}
-		return null;
-	}
-	/** Too few servers run, or too few on each side of a split. */
-	function noMajority(frame) {
-		const { servers } = frame;
-		const running = idsOf(servers.filter(({ up }) => up));
-		const canElect = (one) => one.up && reachOf(frame.reach, one.id).canElect;
-		if (ableLeader(frame) || servers.some(canElect)) return null;
-		if (running.length === 0) return {
-			...narrated(phraseOf("no server is running")),
-			claims: [areDown(frame)]
-		};
-		const sets = majorities(frame.configuration, running);
-		const voters = sets.flatMap(({ counted }) => counted);
-		const leaders = idsOf(leadersOf$1(frame));
-		const clause = isMajority$1(sets) ? phraseOf(frame.groups ? "no side of the split has a majority of running servers" : "no server reaches a majority") : phraseOf(verb(voters, "only # is up: not a majority", "only # are up: not a majority"), shareOf(sets, "servers"));
-		const aside = leaders.length > 0 ? phraseOf(verb(leaders, "# still acts as leader, but can commit nothing", "# still act as leader, but can commit nothing"), namesOf$1(leaders)) : phraseOf("nobody can be elected, and nothing can be committed");
-		return {
-			...narrated(clause, aside),
-			repeatsAnalysis: leaders.length === 0,
-			claims: [areDown(frame), ...hasRole(leaders, "leader")]
-		};
-	}
-	/** A majority could elect a leader, but has none, or none that lasts. */
-	function noLeader(frame) {
-		const timing = frame.servers.length > 1 ? badTiming(frame.settings) : null;
-		const leader = ableLeader(frame);
-		const isBusy = leader?.log.some(({ kind, term }) => kind === "command" && term === leader.term);
-		if (timing?.doLeadersLast === false && !isBusy) return narrated(phraseOf("there is no stable leader"), timing.cause);
-		if (leader) return null;
-		const lack = leaderOf(frame) ? phraseOf("there is no working leader yet") : phraseOf("there is no leader yet");
-		return narrated(frame.groups === null ? lack : phraseOf("the majority has no leader yet"), timing?.cause ?? phraseOf("a server whose timer runs out starts an election"));
-	}
-	function led(frame, isSettled) {
-		const { servers } = frame;
-		const leader = ableLeader(frame);
-		const clause = phraseOf("# is the leader in term #", named$5(leader.id), termOf(leader.term));
-		const leads = hasRole([leader.id], "leader", leader.term);
-		const old = idsOf(leadersOf$1(frame).filter((one) => one !== leader));
-		if (old.length > 0) return {
-			...narrated(clause, stillLeading(old)),
-			claims: [...leads, ...hasRole(old, "leader")]
-		};
-		if (isSettled && servers.length > 1 && haveSameLog(servers)) return {
-			...narrated(clause, phraseOf("# have the same log", allServersOf(servers.length))),
-			claims: [...leads, {
-				type: "sameLogs",
-				names: idsOf(servers)
-			}]
-		};
-		const reached = reachedBy(frame, leader.id);
-		const sets = majorities(leader.configuration, reached);
-		const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
-		const aside = phraseOf("# are still a majority", shareOf(sets, "servers"));
-		return {
-			...narrated(clause, !isAll && isMajority$1(sets) ? aside : null),
-			repeatsAnalysis: true,
-			claims: [...leads, areDown(frame)]
-		};
-	}
-	/** Whether all servers run and their logs are equal as far as the frame has them, which includes their ends. */
-	function haveSameLog(servers) {
-		const cells = ({ log }) => log.map(({ index, term, text }) => [
-			index,
-			term,
-			text
-		]).join();
-		const hasEnd = ({ up, log, lastIndex }) => up && log.at(-1)?.index === lastIndex;
-		return servers.every(hasEnd) && new Set(servers.map(cells)).size === 1;
-	}
-	var idsOf, isAboutSides, problemOf, ableLeader, areDown, stillLeading;
-	var init_outcome = __esmMin((() => {
-		init_caption();
-		init_claims();
-		init_format();
-		init_phrases();
-		init_quorum();
-		init_summary();
-		init_timing();
-		init_wording();
-		idsOf = (all) => all.map(({ id }) => id);
-		/** Whether the sides of the network say who reaches whom. */
-		isAboutSides = ({ protocol, servers, cuts }) => protocol === "raft" && cuts.length === 0 && !servers.some(({ up, paused }) => up && paused);
-		/** The outcome, if it names a problem. */
-		problemOf = (frame) => isAboutSides(frame) ? stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) : null;
-		/** The leader that can commit. */
-		ableLeader = (frame) => leaderOf({
-			...frame,
-			servers: frame.servers.filter(({ id }) => hasMajority(frame, id))
-		});
-		areDown = ({ servers }) => ({
-			type: "process",
-			names: idsOf(servers.filter(({ up }) => !up)),
-			is: "down"
-		});
-		/** Of leaders that have been replaced. */
-		stillLeading = (names) => phraseOf(verb(names, "# still thinks it is leader", "# still think they are leaders"), namesOf$1(names));
-	}));
-	// www/engine/causes.ts
-	/** Follows causes back to the event that sent a message. The network may have duplicated the message, and its copies, in between. */
-	function sendingOf(cause, lookup) {
-		for (let seq = cause; seq !== null;) {
-			const earlier = lookup.event(seq);
-			if (earlier?.event.type === "Sent") return earlier;
-			seq = earlier?.event.type === "Delivered" || earlier?.event.type === "Duplicated" ? earlier.cause : null;
-		}
-		return null;
-	}
-	var packetOf;
-	var init_causes = __esmMin((() => {
-		/** The packet that an event is about, found by the event's cause. */
-		packetOf = (cause, lookup) => sendingOf(cause, lookup)?.event.packet ?? null;
-	}));
-	// www/explain/word-count.ts
-	var wordCount;
-	var init_word_count = __esmMin((() => {
-		/** The number of words that a reader has to read. In scripts without spaces, a word has about two characters; in Thai and its neighbours, five. */
-		wordCount = (text) => text.replace(/[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}]{1,2}|[\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Mymr}]{1,5}/gu, " $& ").split(/\s+/).filter(Boolean).length;
-	}));
-	// www/explain/placed-entries.ts
-	/** Like {@link entriesAt}, for the entries that the event removes. Only acknowledged writes are struck out in red. */
-	function entriesRemovedAt(session, seq, server, from, through) {
-		const acknowledged = acknowledgedAmong(session.logAt(seq, server, from, through - from + 1), session, session.events(seq, 1)[0]);
-		return entriesAt(session, seq, server, from, through).map((entry) => ({
-			...entry,
-			isHarmless: !acknowledged.some(({ index }) => index === entry.index)
-		}));
-	}
-	/** The entries that hold a write whose client has been told that it is done. A retry that succeeded with another entry does not count. */
-	function acknowledgedAmong(cells, session, { seq, atUs }) {
-		const writes = cells.filter(({ operation }) => operation && !isRead(operation));
-		if (writes.length === 0) return [];
-		const committed = writes.filter(({ index, term }) => session.wasCommittedAt(seq, index, term));
-		const answersEarly = hasCommand(session.scenario(), (command) => command.type === "operation" && command.operation.type === "LeaderWrite");
-		if (committed.length === 0 && !answersEarly) return [];
-		const answered = session.lanes(0, atUs).ops.filter((op) => op.outcome === "ok" && (op.returnedUs ?? 0) <= atUs && !isRead(op.operation));
-		return writes.filter((cell) => answered.some(({ operation }) => operation.key === cell.operation?.key && writtenValue(operation) === writtenValue(cell.operation) && (operation.type === "LeaderWrite" || committed.includes(cell))));
-	}
-	var entriesAt;
-	var init_placed_entries = __esmMin((() => {
-		init_scenario();
-		init_operation();
-		/** The entries of a server just before an event, as sentences name them. */
-		entriesAt = (session, seq, server, from, through) => session.logAt(seq, server, from, through - from + 1).map((cell) => {
-			const { index, term, kind, text } = cell;
-			if (isInitialEntry(cell)) return {
-				index,
-				term,
-				text: `entry ${index}`
-			};
-			return {
-				index,
-				term,
-				text: kind === "configuration" ? "a configuration" : text
-			};
-		});
-	}));
-	// www/explain/steps/cluster.ts
+	// www/run/explain/steps/cluster.ts
 	var DISK_FAILURES, Cluster;
 	var init_cluster = __esmMin((() => {
 		init_format();
@@ -16401,7 +20300,7 @@ isOn: optional("figure", FLAG) },
 			}
 		};
 	}));
-	// www/explain/steps/expiry.ts
+	// www/run/explain/steps/expiry.ts
 	/** `cluster` is the state just after the event. */
 	function endsClaim(event, claim, cluster) {
 		if (claim.type === "apart") return event.type === "Healed" || event.type === "Partitioned" || event.type === "LinkCut" && claim.names.length === 0;
@@ -16433,7 +20332,7 @@ isOn: optional("figure", FLAG) },
 	var init_expiry = __esmMin((() => {
 		init_format();
 	}));
-	// www/explain/steps/loads.ts
+	// www/run/explain/steps/loads.ts
 	var Loads;
 	var init_loads = __esmMin((() => {
 		Loads = class {
@@ -16464,7 +20363,7 @@ isOn: optional("figure", FLAG) },
 			}
 		};
 	}));
-	// www/explain/steps/script.ts
+	// www/run/explain/steps/script.ts
 	var Script;
 	var init_script = __esmMin((() => {
 		init_scenario();
@@ -16502,7 +20401,7 @@ isOn: optional("figure", FLAG) },
 			}
 		};
 	}));
-	// www/explain/steps/narration.ts
+	// www/run/explain/steps/narration.ts
 	/** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
 	function asOneStep(last, next) {
 		const { kind, subject, text, seq, atUs } = next;
@@ -16537,7 +20436,7 @@ isOn: optional("figure", FLAG) },
 		} : claim);
 	}
 	var TOGETHER_US$1, ROUND_US, SHORTEST_US, RECENT_US$1, MOST_WORDS, byName, fits$1, TURNING_POINTS, CHANGES, INDIRECT_CHANGES, FOR_REQUESTS, NarrationWriter;
-	var init_narration$1 = __esmMin((() => {
+	var init_narration = __esmMin((() => {
 		init_causes();
 		init_claims();
 		init_format();
@@ -16790,7 +20689,7 @@ isOn: optional("figure", FLAG) },
 			}
 		};
 	}));
-	// www/explain/steps/procedures.ts
+	// www/run/explain/steps/procedures.ts
 	var Procedures;
 	var init_procedures = __esmMin((() => {
 		init_caption();
@@ -16824,70 +20723,7 @@ isOn: optional("figure", FLAG) },
 			}
 		};
 	}));
-	// www/explain/steps/results.ts
-	/** In the order of time. The author's captions are events of the run, so they are not among them. */
-	function stepSentences({ steps, script }) {
-		const sentences = [];
-		const captionsUs = new Set(script.flatMap(({ atUs, command }) => command.type === "say" && command.text !== "" ? atUs : []));
-		for (const { text, kind, result } of steps) {
-			if (!isReported(result)) continue;
-			const { fromUs, toUs } = result;
-			if (fromUs < toUs && !captionsUs.has(fromUs - 1)) {
-				const caption = resultCaption({
-					clauses: [["# …", [{
-						type: "printed",
-						words: text.replace(/^try /, "")
-					}]]],
-					asides: [],
-					isFragment: true
-				});
-				sentences.push({
-					...caption,
-					atUs: fromUs,
-					kind: kind === "wait" ? "waiting" : "running"
-				});
-			}
-			sentences.push(resultSentence(text, result));
-		}
-		return sentences;
-	}
-	function resultSentence(line, result) {
-		let sentence = known$2.get(result);
-		if (sentence) return sentence;
-		const [clauses, [...asides]] = result.phrases;
-		if (result.stopsRun) asides.push(["The run stops at “#”", [{
-			type: "printed",
-			words: line
-		}]]);
-		sentence = {
-			...resultCaption({
-				clauses,
-				asides
-			}),
-			atUs: result.toUs,
-			kind: result.stopsRun ? "stopped" : "result"
-		};
-		known$2.set(result, sentence);
-		return sentence;
-	}
-	/** The sentence at a time. `null` if there is none, or if the author's own words have replaced it. */
-	function stepCaptionAt(scenario, atUs) {
-		const latest = stepSentences(scenario).findLast((one) => one.atUs <= atUs);
-		if (atUs > scenario.endUs) return null;
-		const said = sayLineAt(scenario, atUs);
-		if (latest && latest.atUs >= (said?.atUs ?? 0)) return latest;
-		return said?.phrases ? said : null;
-	}
-	var known$2, isReported;
-	var init_results = __esmMin((() => {
-		init_caption();
-		init_say_lines();
-		/** A figure asks for each result many times. */
-		known$2 = /* @__PURE__ */ new WeakMap();
-		/** Whether the step reports anything. `say`, `note`, `expect`, `start` and `end` do not. */
-		isReported = (result) => result !== null && result.phrases[0].length > 0;
-	}));
-	// www/explain/scripted-narrator.ts
+	// www/run/explain/scripted-narrator.ts
 	var ScriptedNarrator, isChange;
 	var init_scripted_narrator = __esmMin((() => {
 		init_trace_reader();
@@ -16896,9 +20732,10 @@ isOn: optional("figure", FLAG) },
 		init_outcome();
 		init_phrases();
 		init_say_lines();
-		init_narration$1();
+		init_narration();
 		init_procedures();
 		init_results();
+		init_violations();
 		init_wording();
 		/** Reads a run and tells its narration so far. When more of the run is known, it reads on. After a command, another teller is needed. */
 		ScriptedNarrator = class {
@@ -17025,32 +20862,9 @@ isOn: optional("figure", FLAG) },
 		};
 		isChange = (event) => event.type === "Committed" || event.type === "Returned" || event.type === "Noted" && event.note.type === "Became" || event.type === "Written" && event.write.append !== null;
 	}));
-	// www/scene/screen.ts
-	function layoutOf$1({ mode, controls }) {
-		if (mode.type === "logs") return "question";
-		if (mode.type !== "play") return mode.type;
-		return controls === "play" && mode.question === null ? "figure" : "stage";
-	}
-	var init_screen = __esmMin((() => {
-		init_scene();
-	}));
-	// www/state/figure/painters.ts
+	// www/features/figures/state/added-panels.ts
 	init_scripted_narrator();
-	init_screen();
 	init_show();
-	/** The layers that follow a picture. */
-	function layersAfter(name, words) {
-		return words.filter((word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name);
-	}
-	/** The time axis of the author's panels. A reader's panels have no such axis, so their moves must not stretch it. */
-	function authorsRange({ whatIfAfter, clip }, { range, stills }) {
-		const last = whatIfAfter === null || clip ? void 0 : stills?.[whatIfAfter - 1];
-		return last && last.atUs > range.fromUs ? {
-			...range,
-			toUs: last.atUs
-		} : range;
-	}
-	// www/state/figure/added-panels.ts
 	var ADDED_PICTURES = ["cluster", "logs"];
 	/** A move can concern any server, so its panel shows all of them. It keeps the story's layers, such as `voters`. */
 	function sceneOfAdded(scene) {
@@ -17064,17 +20878,13 @@ isOn: optional("figure", FLAG) },
 			whatIfAfter: null
 		};
 	}
-	// www/engine/cases.ts
+	// www/base/engine/cases.ts
 	init_engine$1();
 	/** The canonical text with all cases, playing the one at this position. */
 	var withCase = (text, position) => editScenario(text, { case: position });
-	var init_move_notes = __esmMin((() => {}));
-	var init_history = __esmMin((() => {
-		init_move_notes();
-	}));
-	// www/state/problems.ts
+	// www/stage/state/problems.ts
 	var invalidField = ({ name, format }) => `“${name}” takes ${format.expected}.`;
-	// www/state/figure/field-error.ts
+	// www/features/figures/state/field-error.ts
 	init_refusal();
 	/** Its message is for the author. It names the field and what it takes. */
 	var FieldError = class extends Refusal {
@@ -17082,22 +20892,7 @@ isOn: optional("figure", FLAG) },
 			super(`${invalidField(field)} ${reason}`.trim());
 		}
 	};
-	// www/engine/outline.ts
-	init_engine$1();
-	/** An edit compares the author's text with two canonical ones, and a few callers ask about each. */
-	var REMEMBERED = 8;
-	var latest$1 = /* @__PURE__ */ new Map();
-	/** The text may be invalid. Nothing runs, so this is quick however long its steps take. */
-	function outlineOf$1(text) {
-		const outline = latest$1.get(text) ?? readOutline(text);
-		latest$1.delete(text);
-		latest$1.set(text, outline);
-		for (const oldest of latest$1.keys()) if (latest$1.size > REMEMBERED) latest$1.delete(oldest);
-		return outline;
-	}
-	/** The statements of a text without those of the cases that its scenario does not play. */
-	var playedStatements = ({ statements }, { cases }) => statements.filter((one) => one.case === null || one.case === cases?.shown);
-	// www/state/figure/variation.ts
+	// www/features/figures/state/variation.ts
 	init_engine$1();
 	init_refusal();
 	init_scenario();
@@ -17222,7 +21017,7 @@ isOn: optional("figure", FLAG) },
 		if (played.some(({ kind }) => kind === "caption" || kind === "note")) steps.push("say \"\"");
 		return editScenario(text, { steps: [...steps, ...lines.filter((line) => line !== "").map(tried)] });
 	}
-	// www/state/figure/cases.ts
+	// www/features/figures/state/cases.ts
 	init_engine$1();
 	init_settings$1();
 	init_settings$2();
@@ -17290,193 +21085,7 @@ isOn: optional("figure", FLAG) },
 			keepsExceptions: true
 		};
 	}
-	// www/state/figure/frames.ts
-	/** Leaves the playhead where it is. */
-	function* frameAt$1(session, atUs, logFrom) {
-		const playheadUs = session.atUs();
-		yield* seekInSlices(session, atUs);
-		const frame = stageFrame(session, logFrom);
-		session.seek(playheadUs);
-		return frame;
-	}
-	var stageFrame;
-	var init_frames = __esmMin((() => {
-		init_layout();
-		/** The frame at a session's playhead, with as much of the logs as the stage has. */
-		stageFrame = (session, logFrom) => session.frame(logFrom ?? 0, 15);
-	}));
-	// www/state/figure/stops.ts
-	init_frames();
-	init_scenario();
-	init_sliced();
-	init_caption();
-	init_say_lines();
-	init_results();
-	/** Nobody presses Next more often. The last press plays the rest. */
-	var MAX_AUTOMATIC = 99;
-	/** A long run is searched for sentences in slices of this length, up to this many events. */
-	var SEARCH = {
-		sliceUs: 5e5,
-		events: 1e5
-	};
-	var within = ({ fromUs, toUs }, stops) => stops.filter(({ atUs }) => fromUs <= atUs && atUs <= toUs);
-	/** The `say` lines. One with a random time counts when it has certainly been said. */
-	function saidStops(scenario, range) {
-		const stops = [];
-		for (const { latestUs: atUs, text, phrases } of sayLines(scenario)) if (text !== "") stops.push({
-			atUs,
-			text,
-			phrases,
-			isSaid: true
-		});
-		return within(range, stops);
-	}
-	function resultStops({ steps }, range) {
-		const stops = [];
-		for (const { text, kind, result } of steps) {
-			if (kind === "start" && result?.toUs === range.fromUs) stops.length = 0;
-			if (isReported(result)) stops.push(resultSentence(text, result));
-		}
-		return within(range, stops);
-	}
-	/** By default, the `say` lines and the last result after them, or else all results. */
-	function stopsOfSteps(scenario, range, which) {
-		const [said, results] = [saidStops(scenario, range), resultStops(scenario, range)];
-		const lastUs = said.at(-1)?.atUs;
-		if (lastUs === void 0) return results;
-		if (which === "all") {
-			const unsaid = results.filter(({ atUs }) => !said.some((one) => one.atUs === atUs + 1));
-			return [...said, ...unsaid].sort((a, b) => a.atUs - b.atUs);
-		}
-		const silentUs = scenario.script.find(({ atUs, command }) => command.type === "say" && atUs > lastUs)?.atUs ?? 1e400;
-		const end = results.filter(({ atUs }) => lastUs < atUs && atUs < silentUs).slice(-1);
-		return [
-			...said,
-			...end,
-			...results.filter(({ atUs }) => atUs > silentUs)
-		];
-	}
-	function* routeOf(session, scenario, request) {
-		const { range, hasEnd, hasClip, which, narrator } = request;
-		const stops = hasSteps(scenario) ? stopsOfSteps(scenario, range, which) : saidStops(scenario, range);
-		if (!hasSteps(scenario) && narrator && (stops.length === 0 || !hasEnd)) {
-			const lastUs = stops.at(-1)?.atUs ?? range.fromUs;
-			const automatic = yield* automaticStops(session, new narrator(session), {
-				...range,
-				fromUs: lastUs + 1
-			});
-			stops.push(...stops.length === 0 ? automatic : automatic.slice(-1));
-		}
-		if ((hasSteps(scenario) ? range.toUs < scenario.endUs : hasEnd) || stops.length === 0) stops.unshift({
-			atUs: range.toUs,
-			text: ""
-		});
-		const distinct = [...new Map(stops.map((stop) => [stop.atUs, stop])).values()];
-		distinct.sort((a, b) => a.atUs - b.atUs);
-		const [first, second] = distinct;
-		const hasStart = hasClip || scenario.steps.some(({ kind }) => kind === "start");
-		return {
-			stops: distinct,
-			firstUs: first?.isSaid && second && !hasStart ? first.atUs : range.fromUs
-		};
-	}
-	function* automaticStops(session, teller, range) {
-		for (let atUs = 0; atUs < range.toUs && teller.seq < SEARCH.events;) {
-			atUs = Math.min(range.toUs, atUs + SEARCH.sliceUs);
-			yield* simulate(session, atUs);
-			teller.readOn(atUs, SEARCH.events);
-			yield atUs / range.toUs;
-		}
-		return within(range, teller.steps.map((step) => ({
-			atUs: step.atUs,
-			text: withAside(step)
-		}))).slice(0, MAX_AUTOMATIC);
-	}
-	/** Between two steps, this leaves out the fading traces of lost messages, and the requests that belong to the next step. */
-	function tidied(frame, { steps }) {
-		const { atUs } = frame;
-		const endedUs = steps.findLast(({ result }) => result && result.fromUs <= atUs && result.fromUs < result.toUs)?.result?.toUs ?? 1e400;
-		if (atUs < endedUs) return frame;
-		const isUnderWay = ({ sentUs, arrivesUs }) => endedUs - sentUs > (arrivesUs - sentUs) / 3;
-		const messages = frame.messages.filter((one) => one.kind !== "AppendEntries" || one.heldUs !== null || isUnderWay(one));
-		return {
-			...frame,
-			lost: [],
-			messages
-		};
-	}
-	// www/state/figure/storyboard.ts
-	init_scenario();
-	init_caption();
-	var LETTERS = "abcdefghijklmnopqrstuvwxyz";
-	/** Of one story. More would be a film, which the figure can play. Steps give a still each, so they may use all letters. */
-	var maxStills = (isInSteps) => isInSteps ? 26 : 12;
-	function storyboardStops(base, divergence, range, which) {
-		if (!divergence) {
-			const scenario = base.scenario();
-			return (hasSteps(scenario) ? stopsOfSteps(scenario, range, which) : saidStops(scenario, range)).map((stop, i) => ({
-				...stop,
-				session: base,
-				caseIndex: null,
-				number: i + 1
-			}));
-		}
-		return divergence.cases.flatMap(({ session, stops }, caseIndex) => {
-			const all = stops.map((stop, i) => ({
-				...stop,
-				session,
-				caseIndex,
-				number: i + 1
-			}));
-			const shared = caseIndex === 0 ? all.slice(0, divergence.shared) : [];
-			const ending = all.slice(Math.min(divergence.shared, all.length - 1));
-			return [...shared.map((stop) => ({
-				...stop,
-				caseIndex: null
-			})), ...ending];
-		});
-	}
-	/** Whether a case has more than one still of its own. */
-	function hasLongEnding(stills) {
-		const owners = stills.flatMap(({ caseIndex }) => caseIndex ?? []);
-		return new Set(owners).size < owners.length;
-	}
-	/** A sentence whose condition does not hold gets no still. */
-	function* stillsOf(stops, scene) {
-		const { logFrom, narration } = scene;
-		const hasNumbers = scene.story || hasLongEnding(stops) || stops.length > 26;
-		const stills = [];
-		for (const { session, caseIndex, atUs, ...caption } of stops) {
-			const frame = tidied(yield* frameAt$1(session, atUs, logFrom), session.scenario());
-			if (frame.said === caption.text && frame.saidHolds === false) continue;
-			const story = stills.filter((one) => one.caseIndex === null || one.caseIndex === caseIndex);
-			const mark = hasNumbers ? String(story.length + 1) : LETTERS.charAt(stills.length);
-			const previous = story.at(-1)?.frame;
-			stills.push({
-				session,
-				frame,
-				previous,
-				caseIndex,
-				mark,
-				caption,
-				isSilent: narration === "none"
-			});
-		}
-		return stills;
-	}
-	/**
-	* What a panel says on its own. In a story from the stage, that is the stage's sentence: the result of the move. The caption
-	* of such a panel also tells what has led to that result, which the stage has in its list of moves.
-	*/
-	function sentenceOfPanel({ session, frame, caption }) {
-		const scenario = session.scenario();
-		if (!scenario.fork || !isResult(caption)) return caption;
-		return resultStops(scenario, {
-			fromUs: 0,
-			toUs: frame.atUs
-		}).at(-1) ?? caption;
-	}
-	// www/state/figure/combinations.ts
+	// www/features/figures/state/combinations.ts
 	init_show();
 	function senselessFields(scene, session, planned) {
 		const { pictures, tables, hasClients } = planned;
@@ -17508,50 +21117,7 @@ isOn: optional("figure", FLAG) },
 		if (length > most && isInSteps) return [`A storyboard has at most ${most} stills, but these steps give ${length}. Choose some with “say” or “start”.`];
 		return [`A storyboard needs 1 to ${most} “say” lines, one for each still, but this ${scene.clip ? "clip" : "scenario"} has ${length}.`];
 	}
-	// www/explain/topics.ts
-	function isAbout(topic, caption) {
-		const { types, words } = TOPICS[topic];
-		return isResult(caption) ? valuesIn(caption).some(({ type }) => types.includes(type)) : words.test(caption.text);
-	}
-	var TOPICS;
-	var init_topics = __esmMin((() => {
-		init_caption();
-		TOPICS = {
-			logs: {
-				types: [
-					"log",
-					"entries",
-					"indexes"
-				],
-				words: /\b(no-?op|logs?|entry|entries)\b|日志|条目|空操作/i
-			},
-			clients: {
-				types: ["client"],
-				words: /\bC\d+\b|client|客户端/i
-			},
-			heartbeats: {
-				types: ["heartbeats"],
-				words: /heartbeat|心跳/i
-			},
-			timers: {
-				types: [],
-				words: /timer|time[sd]? ?out|random time|came in time|超时|计时器/i
-			},
-			leases: {
-				types: [],
-				words: /\blease|租约/i
-			},
-			disks: {
-				types: [],
-				words: /\bdisk|\bf?sync|磁盘|落盘/i
-			},
-			nextIndex: {
-				types: [],
-				words: /nextIndex/
-			}
-		};
-	}));
-	// www/state/figure/default-pictures.ts
+	// www/features/figures/state/default-pictures.ts
 	init_scenario();
 	init_operation();
 	init_topics();
@@ -17592,9 +21158,9 @@ isOn: optional("figure", FLAG) },
 		if (!hasSteps(scenario) || scenario.clients > 1 || buttons?.length || isPlayable || goal) return true;
 		return speaksOf("clients", scenario) || [...Object.keys(names ?? {}), caption ?? ""].some((text) => isAbout("clients", { text })) || hasCommand(scenario, (command) => "operation" in command && isRead(command.operation)) || hasCommand(scenario, (command) => command.type === "note" && namesOf$2(command.target).some((id) => id.startsWith("C")));
 	}
-	// www/state/figure/divergence.ts
-	init_show();
+	// www/features/figures/state/divergence.ts
 	init_scenario();
+	init_show();
 	init_caption();
 	init_frames();
 	function* divergenceOf(open, scene) {
@@ -17700,189 +21266,7 @@ isOn: optional("figure", FLAG) },
 			saidHolds
 		];
 	}
-	// www/state/pace.ts
-	/** The pace at which a narration is told. Under an outcome and after the last step, the run plays at `lastSpeed`. */
-	function paceOf({ steps, flights }, lastSpeed = SLOW) {
-		const inOrder = [...flights].sort((a, b) => a.sentUs - b.sentUs);
-		let passed = 0;
-		let open = [];
-		return [...steps.flatMap((step) => {
-			open = open.filter(({ arrivesUs }) => arrivesUs > step.atUs);
-			for (let next = inOrder[passed]; next && next.sentUs < step.untilUs; next = inOrder[passed]) {
-				open.push(next);
-				passed += 1;
-			}
-			if (step.seconds) return [{
-				fromUs: step.atUs,
-				speed: (step.untilUs - step.atUs) / 1e6 / step.seconds
-			}];
-			if (step.isSteered) return steered(step, open);
-			if (step.kind === "outcome") return [{
-				fromUs: step.atUs,
-				speed: lastSpeed
-			}];
-			const { untilUs, expiresUs = untilUs } = step;
-			if (expiresUs >= untilUs) return stretchesOf(step, partsOf$2(step, open));
-			return [...stretchesOf(step, partsOf$2({
-				...step,
-				untilUs: expiresUs
-			}, open)), ...interlude({
-				...step,
-				atUs: expiresUs
-			}, open)];
-		}), {
-			fromUs: steps.at(-1)?.untilUs ?? 0,
-			speed: lastSpeed
-		}];
-	}
-	/** Speeds up the steps that only confirm a command, so that the user sees its effect soon. The last step leads to none. */
-	function withPromptEffects(pace, steps) {
-		const hastened = [...pace];
-		for (const { atUs, untilUs, awaitsEffect } of steps.slice(0, -1)) {
-			if (!awaitsEffect) continue;
-			const first = indexAt(pace, atUs);
-			const own = pace.slice(first, indexAt(pace, untilUs));
-			const seconds = sum(own.map(({ fromUs, speed }, i) => ((own[i + 1]?.fromUs ?? untilUs) - fromUs) / 1e6 / speed));
-			const haste = Math.max(1, seconds / EFFECT_S);
-			for (const [i, { fromUs, speed }] of own.entries()) hastened[first + i] = {
-				fromUs,
-				speed: speed * haste
-			};
-		}
-		return hastened;
-	}
-	/** A result may hold for only 1 µs, so the first µs lasts until the sentence is read. Time without messages is skipped. */
-	function steered(step, flights) {
-		const { atUs, untilUs, kind } = step;
-		const words = kind === "running" ? 0 : wordCount(withAside(step));
-		const reading = words === 0 ? STEERED_S.glance : Math.max(SHORTEST_STEP_S, words * S_PER_WORD);
-		const parts = untilUs > atUs ? partsOf$2({
-			...step,
-			atUs: atUs + 1
-		}, flights) : [];
-		const crossings = sum(parts.map(({ us, speed }) => us / 1e6 / (speed ?? 1e400)));
-		const haste = Math.max(CROSSING_S$1 / STEERED_S.crossing, crossings / STEERED_S.longest);
-		return [{
-			fromUs: atUs,
-			speed: 1e-6 / reading
-		}, ...parts.map(({ fromUs, speed }) => ({
-			fromUs,
-			speed: (speed ?? 1e400) * haste
-		}))];
-	}
-	/** The rest of a step whose sentence has expired. The sentence that replaces it must be readable too, or not appear at all. */
-	function interlude(rest, flights) {
-		if (rest.untilUs - rest.atUs <= SKIPPED_US) return [{
-			fromUs: rest.atUs,
-			speed: 1e400
-		}];
-		return stretchesOf({
-			...rest,
-			text: "",
-			aside: null
-		}, partsOf$2(rest, flights));
-	}
-	/** Divides a step wherever an important message leaves or arrives. */
-	function partsOf$2({ atUs, untilUs }, flights) {
-		const inside = flights.flatMap(({ sentUs, arrivesUs }) => [sentUs, arrivesUs]).filter((us) => us > atUs && us < untilUs);
-		const bounds = [.../* @__PURE__ */ new Set([
-			atUs,
-			...inside,
-			untilUs
-		])].sort((a, b) => a - b);
-		return bounds.slice(1).map((toUs, i) => {
-			const fromUs = bounds[i] ?? atUs;
-			const lengths = flights.filter((flight) => flight.sentUs < toUs && flight.arrivesUs > fromUs).map(({ sentUs, arrivesUs }) => arrivesUs - sentUs);
-			const speed = lengths.length === 0 ? null : Math.min(...lengths) / 1e6 / CROSSING_S$1;
-			return {
-				fromUs,
-				us: toUs - fromUs,
-				speed
-			};
-		});
-	}
-	/** The speeds of one step. */
-	function stretchesOf({ text, aside, lookSeconds = 0 }, parts) {
-		const seconds = ({ us, speed }) => us / 1e6 / (speed ?? SLOW);
-		const reading = Math.max(SHORTEST_STEP_S, wordCount(`${text} ${aside ?? ""}`) * S_PER_WORD) + lookSeconds;
-		const longest = Math.max(reading, LONGEST_STEP_S);
-		const slow = sum(parts.map(seconds));
-		if (slow <= reading) return parts.map(({ fromUs, speed }) => ({
-			fromUs,
-			speed: (speed ?? SLOW) * slow / reading
-		}));
-		const crossing = sum(parts.filter(({ speed }) => speed !== null).map(seconds));
-		const idle = slow - crossing;
-		const [least, most] = REPETITION_S;
-		const left = Math.min(idle, Math.max(reading - crossing, clamp(longest - crossing, least, most)));
-		const haste = clamp(crossing / (longest - left), 1, CROSSING_S$1 / SHORTEST_CROSSING_S);
-		return parts.flatMap((part) => part.speed === null ? repetition(part, seconds(part) / idle * left) : [{
-			fromUs: part.fromUs,
-			speed: part.speed * haste
-		}]);
-	}
-	/** Plays a part in which nothing new happens within this time. It speeds up and slows down gently. */
-	function repetition({ fromUs, us }, seconds) {
-		const passed = (piece) => (piece / PIECES) ** 2 * (3 - 2 * piece / PIECES);
-		return Array.from({ length: PIECES }, (_, piece) => ({
-			fromUs: fromUs + us * passed(piece),
-			speed: us / 1e6 * (passed(piece + 1) - passed(piece)) * PIECES / seconds
-		}));
-	}
-	/** Where the playhead is after this many more seconds. */
-	function advance(pace, atUs, seconds) {
-		let [at, left] = [atUs, seconds];
-		for (let i = indexAt(pace, atUs); i < pace.length - 1; i++) {
-			const [{ speed }, { fromUs: end }] = [pace[i], pace[i + 1]];
-			const needed = (end - at) / 1e6 / speed;
-			if (needed > left) return at + left * speed * 1e6;
-			[at, left] = [end, left - needed];
-		}
-		return at + left * (pace.at(-1)?.speed ?? SLOW) * 1e6;
-	}
-	function indexAt(pace, atUs) {
-		let [low, high] = [0, pace.length];
-		while (high - low > 1) {
-			const middle = low + high >> 1;
-			if ((pace[middle]?.fromUs ?? 0) <= atUs) low = middle;
-			else high = middle;
-		}
-		return low;
-	}
-	var S_PER_WORD, SHORTEST_STEP_S, LONGEST_STEP_S, EFFECT_S, CROSSING_S$1, SHORTEST_CROSSING_S, REPETITION_S, SLOW, SKIPPED_US, PIECES, STEERED_S, sum, clamp, readingSeconds;
-	var init_pace = __esmMin((() => {
-		init_caption();
-		init_word_count();
-		/** Silent reading: 200 words a minute. */
-		S_PER_WORD = .3;
-		/** How long a step lasts, in seconds. */
-		SHORTEST_STEP_S = 1.5;
-		LONGEST_STEP_S = 5;
-		/** How long the user waits at most for the effect of a command. */
-		EFFECT_S = 1.8;
-		/** How long a message takes to cross; and how long at least, where a step would otherwise last too long. */
-		CROSSING_S$1 = 1;
-		SHORTEST_CROSSING_S = .7;
-		/** How long repetition takes if there is no time left in the step. */
-		REPETITION_S = [.3, 1.5];
-		/** The speed where no message is on its way and nothing repeats itself, and beyond the known part of the run. */
-		SLOW = 1 / 80;
-		/** An interlude of this length is skipped. At the default latency, a message moves a quarter of its way meanwhile. */
-		SKIPPED_US = 3e3;
-		/** Repetition begins and ends gently: it is played in this many pieces of equal duration. */
-		PIECES = 12;
-		/** In a scenario with steps: how long a message takes to cross, all messages of a step at most, and a moment with nothing to read. */
-		STEERED_S = {
-			crossing: .6,
-			longest: 4,
-			glance: .4
-		};
-		sum = (numbers) => numbers.reduce((total, n) => total + n, 0);
-		clamp = (n, least, most) => Math.min(Math.max(n, least), most);
-		/** 200 words a minute, and a moment to notice the sentence. */
-		readingSeconds = (text) => text === "" ? 0 : .6 + .3 * wordCount(text);
-	}));
-	// www/state/figure/pacing.ts
+	// www/features/figures/state/pacing.ts
 	init_scenario();
 	init_caption();
 	init_scene();
@@ -17918,10 +21302,10 @@ isOn: optional("figure", FLAG) },
 			return pace;
 		};
 	}
-	// www/trace-queries/removed-logs.ts
-	init_layout();
+	// www/diagrams/trace-queries/removed-logs.ts
 	init_scenario();
 	init_format();
+	init_layout();
 	var isCompacted = ({ id, snapshot, configuration: { voters, outgoing, learners } }) => snapshot !== null && ![
 		...voters,
 		...outgoing,
@@ -17947,7 +21331,7 @@ isOn: optional("figure", FLAG) },
 			servers
 		};
 	}
-	// www/state/figure/stop-signs.ts
+	// www/stage/state/stops/signs.ts
 	init_compare();
 	init_client();
 	init_quorum();
@@ -17983,15 +21367,16 @@ isOn: optional("figure", FLAG) },
 		}
 		return stuck;
 	}
-	// www/state/figure/changes.ts
+	// www/stage/state/stops/changes.ts
+	init_scenario();
+	init_sliced();
+	init_phrase();
 	init_appearance();
 	init_compare();
 	init_layout();
-	init_scenario();
-	init_sliced();
+	init_show();
 	init_placed_entries();
 	init_results();
-	init_phrase();
 	init_frames();
 	/** More would single out nothing. */
 	var MOST_MARKS = 3;
@@ -18108,9 +21493,9 @@ isOn: optional("figure", FLAG) },
 		}
 		return rank;
 	}
-	// www/state/figure/lockstep.ts
-	init_geometry();
+	// www/features/figures/state/lockstep.ts
 	init_scenario();
+	init_geometry();
 	init_caption();
 	init_say_lines();
 	init_pace();
@@ -18230,10 +21615,10 @@ isOn: optional("figure", FLAG) },
 			fromUs: stops[i - 1]?.atUs ?? startUsOf(scenario)
 		}));
 	}
-	// www/state/figure/paint.ts
+	// www/features/figures/state/paint.ts
+	init_sliced();
 	init_appearance();
 	init_show();
-	init_sliced();
 	function note$1(thrown, errors) {
 		if (!(thrown instanceof FieldError)) throw thrown;
 		errors.add(thrown.message);
@@ -18351,20 +21736,21 @@ isOn: optional("figure", FLAG) },
 		});
 		return paintings;
 	}
-	// www/state/figure/plan.ts
+	// www/features/figures/state/plan.ts
+	init_scenario();
+	init_sliced();
 	init_appearance();
 	init_geometry();
 	init_show();
-	init_scenario();
-	init_sliced();
+	init_engine();
 	init_caption();
 	init_format();
 	init_say_lines();
 	init_results();
-	init_engine();
 	init_partition();
 	init_fields();
 	init_scene();
+	init_screen();
 	init_frames();
 	/** For callers without a page to keep responsive. */
 	var planFigure = (session, scene, painters, options) => finish(planInSlices(session, scene, painters, options));
@@ -18714,3139 +22100,6 @@ isOn: optional("figure", FLAG) },
 		}
 		return commands;
 	}
-	/** A name for a class or an id. */
-	var hashedName = (content) => `r${hashOf(content).toString(36).padStart(7, "0")}`;
-	/** Undoes a page's inherited styles, and rules such as `path { stroke: blue }`. The document's classes must follow, so that they win. */
-	var RESET = `.\0{direction:ltr;writing-mode:horizontal-tb;font-style:normal;font-variant:normal;font-weight:400;font-stretch:normal;letter-spacing:normal;word-spacing:normal;text-transform:none;text-shadow:none;fill:#000000;stroke:none;stroke-width:1px}.\0 *{direction:inherit;font:inherit;fill:inherit;stroke:inherit}`;
-	/** What precedes an id, or a reference to one. An author's text cannot match, because its quotes are escaped. */
-	var BEFORE_ID = / id="| href="#|="url\(#/g;
-	/** Makes the ids of a document its own. */
-	var scoped = (document) => document.replace(BEFORE_ID, `$&\0-`).replaceAll("\0", hashedName(document));
-	// www/scenario/escape-html.ts
-	/** A text as the content of an HTML or XML element, or of an attribute in double quotes. */
-	var escapeHtml = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll("\"", "&quot;");
-	// www/export/svg.ts
-	init_text_direction();
-	/** The classes of invisible elements that only serve the pointer and the keyboard. */
-	var INPUT_ONLY = [
-		"hit",
-		"ground",
-		"timer-hit",
-		"timer-grip",
-		"axis-hit",
-		"zoom",
-		"follow",
-		"heal"
-	];
-	var INPUT_ATTRIBUTES = /^(tabindex|role|aria-(pressed|checked|hidden))$/;
-	/** Attributes that are dropped if the document has classes of its own. */
-	var PAGE_ATTRIBUTES = /^(tabindex|role|aria-.*|class|style|data-name)$/;
-	/** Elements in which white space matters. */
-	var TEXT_ELEMENTS = /* @__PURE__ */ new Set([
-		"text",
-		"title",
-		"tspan"
-	]);
-	/** An element and its descendants, one element per line, without elements of the classes in `excluded`. */
-	function svgLines(element, classNames, excluded = []) {
-		const lines = [];
-		write(element, 0, lines, {
-			classNames,
-			excluded: /* @__PURE__ */ new Set([...INPUT_ONLY, ...excluded])
-		});
-		return lines;
-	}
-	function write(element, depth, lines, options) {
-		if ((element.getAttribute("class")?.split(" ") ?? []).some((name) => options.excluded.has(name)) || isEmpty(element)) return;
-		const className = options.classNames?.classOf(element);
-		if (className === null) return;
-		const name = element.localName;
-		const start = `${" ".repeat(depth)}<${name}${attributes(element, className, options)}`;
-		if (TEXT_ELEMENTS.has(name)) lines.push(`${start}>${contentOf$2(element, options)}</${name}>`);
-		else if (element.firstElementChild === null) lines.push(`${start}/>`);
-		else {
-			const before = lines.push(`${start}>`);
-			for (const child of element.children) write(child, depth + 1, lines, options);
-			if (lines.length === before) lines.pop();
-			else lines.push(`${" ".repeat(depth)}</${name}>`);
-		}
-	}
-	function contentOf$2(element, options) {
-		const text = (element.textContent ?? "").trim();
-		const content = element.firstElementChild?.localName === "tspan" ? spans(element, options) : escapeXml(text);
-		return element.localName === "text" && beginsRightToLeft(text) ? `\u202b${content}\u202c` : content;
-	}
-	/** The content of a text that consists of spans. Only those with a class stay elements. */
-	function spans(text, { classNames }) {
-		let content = "";
-		for (const span of text.children) {
-			const words = escapeXml(span.textContent ?? "");
-			const className = span.getAttribute("class") && (classNames?.classOf(span) ?? span.getAttribute("class"));
-			content += className ? `<tspan${styleAttributes(className, classNames)}>${words}</tspan>` : words;
-		}
-		return content;
-	}
-	/** Whether an element draws nothing: a path without data or a text without content. */
-	var isEmpty = (element) => element.getAttribute("d") === "" || TEXT_ELEMENTS.has(element.localName) && element.textContent?.trim() === "";
-	function styleAttributes(className, classNames) {
-		let all = ` class="${className}"`;
-		for (const [name, value] of classNames?.attributesOf?.(className) ?? []) all += ` ${name}="${value}"`;
-		return all;
-	}
-	function attributes(element, className, { classNames }) {
-		let all = className ? styleAttributes(className, classNames) : "";
-		const ofClass = classNames?.attributesOf?.(className ?? "");
-		for (const name of element.getAttributeNames()) {
-			if (ofClass?.has(name)) continue;
-			const value = element.getAttribute(name)?.trim().replace(/\s+/g, " ") ?? "";
-			if (!(className === void 0 ? INPUT_ATTRIBUTES : PAGE_ATTRIBUTES).test(name)) all += ` ${name}="${escapeXml(value)}"`;
-		}
-		return all;
-	}
-	var INVALID_CHARACTERS = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
-	var escapeXml = (text) => escapeHtml(text.replace(INVALID_CHARACTERS, "�"));
-	// www/export/renderer.ts
-	init_lit_html();
-	init_text_size();
-	/** The properties that an exported class may set, with their initial values. */
-	var PAINT_PROPERTIES = {
-		fill: "#000000",
-		"fill-opacity": "1",
-		"fill-rule": "nonzero",
-		stroke: "none",
-		"stroke-opacity": "1",
-		"stroke-width": "1px",
-		"stroke-dasharray": "none",
-		"stroke-linecap": "butt",
-		"stroke-linejoin": "miter",
-		"paint-order": "normal",
-		"vector-effect": "none"
-	};
-	var TEXT_PROPERTIES = {
-		"font-family": "",
-		"font-size": "",
-		"font-style": "normal",
-		"font-weight": "400",
-		"text-anchor": "start"
-	};
-	var CONTAINERS = /* @__PURE__ */ new Set([
-		"svg",
-		"g",
-		"defs",
-		"clipPath",
-		"pattern",
-		"title",
-		"desc"
-	]);
-	/** Attributes that set an element's look if its class does not. */
-	var LOOK_ATTRIBUTES = [
-		"font-size",
-		"opacity",
-		"fill",
-		"stroke"
-	];
-	/** Nobody can zoom into a file. */
-	var ZOOM_HINT$1 = "zoom-hint";
-	var NOTICE = {
-		size: 14,
-		leading: 22,
-		margin: 12
-	};
-	var TRANSPARENT = /^(none|rgba\(.*, 0\))$/;
-	var noticeLines = (text, width) => wrapped(text, width - 2 * NOTICE.margin, NOTICE.size);
-	/** What the line about disabled rules adds to the height of a picture. */
-	var noticeHeight = (text, width) => noticeLines(text, width).length * NOTICE.leading;
-	/** Turns diagrams into documents. From the computed styles it creates a few classes with plain values. */
-	var PictureRenderer = class {
-		#canvas;
-		#theme;
-		/**
-		* The class of each kind of element, `null` if it is invisible. Elements with the same names and the same ancestors
-		* look the same.
-		*/
-		#classByKey = /* @__PURE__ */ new Map();
-		#classByRule = /* @__PURE__ */ new Map();
-		#attributesByClass = /* @__PURE__ */ new Map();
-		#rules = "";
-		#darkRules = "";
-		#keys = /* @__PURE__ */ new WeakMap();
-		constructor(theme, canvas) {
-			this.#theme = theme;
-			this.#canvas = canvas;
-			canvas.setLight(theme !== "dark");
-		}
-		classOf(element) {
-			return this.#classByKey.get(this.#keys.get(element) ?? "") ?? null;
-		}
-		/** Some programs, such as MuPDF, ignore style sheets. The classes stay, because a page's rules would win over attributes. */
-		attributesOf(className) {
-			return this.#attributesByClass.get(className);
-		}
-		/** Draws a diagram. The result can be read until the next call. */
-		draw(template) {
-			const picture = this.#canvas.draw(template);
-			const newElements = /* @__PURE__ */ new Map();
-			this.#assignKeys(picture, "", newElements);
-			const declarationsOf = (element) => declarations(element, this.#canvas);
-			const light = [...newElements.values()].map(declarationsOf);
-			this.#canvas.setLight(this.#theme !== "both");
-			const dark = this.#theme === "both" ? [...newElements.values()].map(declarationsOf) : light;
-			this.#canvas.setLight(this.#theme !== "dark");
-			[...newElements.keys()].forEach((key, i) => {
-				const [lightStyle, darkStyle] = [light[i], dark[i]];
-				this.#classByKey.set(key, lightStyle == null || darkStyle == null ? null : this.#classFor([lightStyle, darkStyle]));
-			});
-			return picture;
-		}
-		/** Returns a diagram as a document, without elements of the classes in `excluded`. */
-		picture(template, texts, excluded = []) {
-			const drawn = this.draw(template);
-			const [, , width = 0, height = 0] = (drawn.getAttribute("viewBox") ?? `0 0 ${drawn.getAttribute("width")} ${drawn.getAttribute("height")}`).split(" ").map(Number);
-			return this.document({
-				width,
-				height
-			}, texts, svgLines(drawn, this, [...excluded, ZOOM_HINT$1]).slice(1, -1));
-		}
-		/** The rules of all classes created so far. */
-		styleSheet() {
-			return this.#rules + (this.#darkRules && `@media (prefers-color-scheme:dark){${this.#darkRules}}`);
-		}
-		/** Returns a document of these lines, with all classes created so far. */
-		document(size, { title, description, rulesOff = "" }, lines, css = "") {
-			const { width } = size;
-			const notice = noticeLines(rulesOff, width).map((line, i) => b`<text class="export-rules" font-size=${NOTICE.size} x=${NOTICE.margin} y=${size.height + NOTICE.size + i * NOTICE.leading}>${line}</text>`);
-			const height = size.height + noticeHeight(rulesOff, width);
-			const below = svgLines(this.draw(b`<svg class="picture">${notice}</svg>`), this).slice(1, -1);
-			const background = this.draw(b`<svg class="picture"><rect class="paper" /></svg>`).firstElementChild;
-			const backgroundClass = background && this.classOf(background);
-			return scoped(`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" class="\0" role="img" aria-labelledby="\0-title \0-desc">
- <title id="title">${escapeXml(title)}</title>
- <desc id="desc">${escapeXml(description)}</desc>
- <style>${RESET}${this.styleSheet()}${css}</style>
- <rect${styleAttributes(backgroundClass ?? "", this)} width="100%" height="100%"/>
-${[...lines, ...below].join("\n")}
-</svg>
-`);
-		}
-		/** Assigns each element a key that determines its look, and collects the elements with a new key. */
-		#assignKeys(element, parentKey, newElements) {
-			const own = [...LOOK_ATTRIBUTES, "class"].map((name) => element.getAttribute(name) ?? "").join();
-			const key = `${parentKey}>${element.localName},${own.replace(/\s+/g, " ")}`;
-			this.#keys.set(element, key);
-			if (!this.#classByKey.has(key) && !newElements.has(key)) newElements.set(key, element);
-			for (const child of element.children) this.#assignKeys(child, key, newElements);
-		}
-		#classFor([light, dark]) {
-			if (light === "" && dark === "") return "";
-			const key = `${light}|${dark}`;
-			const existing = this.#classByRule.get(key);
-			if (existing !== void 0) return existing;
-			const name = key.includes("\0") ? `\0-${hashedName(key)}` : hashedName(key);
-			this.#classByRule.set(key, name);
-			this.#rules += `.${name}{${light}}`;
-			if (this.#theme !== "both") this.#attributesByClass.set(name, asAttributes(light));
-			const lightDeclarations = new Set(light.split(";"));
-			const darkOnly = dark.split(";").filter((one) => !lightDeclarations.has(one));
-			if (darkOnly.length > 0) this.#darkRules += `.${name}{${darkOnly.join(";")}}`;
-			return name;
-		}
-	};
-	function asAttributes(rule) {
-		const attributes = /* @__PURE__ */ new Map();
-		for (const [, name = "", value = ""] of rule.matchAll(/([\w-]+):((?:&\w+;|[^;])*)/g)) attributes.set(name, TRANSPARENT.test(value) ? "none" : value.replace(/(\d)px/g, "$1"));
-		if (attributes.delete("paint-order")) attributes.delete("stroke");
-		return attributes;
-	}
-	/** The declarations that make an element look as it does here; `null` if it is invisible. */
-	function declarations(element, canvas) {
-		const style = canvas.styleOf(element);
-		const value = (name) => style.getPropertyValue(name);
-		if (value("display") === "none") return null;
-		const all = [];
-		const add = (name, initial) => {
-			const current = plainValue(value(name));
-			if (current !== initial) all.push(`${name}:${current}`);
-		};
-		if (element.getAttribute("opacity") === null) add("opacity", "1");
-		if (CONTAINERS.has(element.localName)) return all.join(";");
-		if (["fill", "stroke"].every((name) => TRANSPARENT.test(value(name))) || value("visibility") === "hidden" || value("opacity") === "0") return null;
-		const hasLine = !TRANSPARENT.test(value("stroke"));
-		for (const [name, initial] of Object.entries(PAINT_PROPERTIES)) if (hasLine || !/^(stroke-|vector|paint)/.test(name)) add(name, initial);
-		if (element.localName === "text") for (const [name, initial] of Object.entries(TEXT_PROPERTIES)) add(name, initial);
-		if (element.localName === "tspan") add("font-weight", "400");
-		if (value("text-decoration").includes("line-through")) all.push("text-decoration:line-through");
-		return all.join(";");
-	}
-	/** Converts colours to a form that every program understands, removes links to external resources, and escapes the rest. */
-	var plainValue = (value) => escapeXml(value.replace(/"/g, "'")).replace(/color\(srgb ([\d.e-]+) ([\d.e-]+) ([\d.e-]+)\)/g, (_, ...parts) => hex$2(parts.slice(0, 3).map((part) => 255 * Number(part)))).replace(/rgb\((\d+), (\d+), (\d+)\)/g, (_, ...parts) => hex$2(parts.slice(0, 3).map(Number))).replace(/url\((?!'?#)[^)]*\)/g, "none").replace(/url\('?#/g, `$&\0-`);
-	var hex$2 = (parts) => `#${parts.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
-	// www/export/caption.ts
-	init_lit_html();
-	init_text_size();
-	init_scene();
-	var FONT_SIZE$6 = 14;
-	var LINE_HEIGHT$3 = 20;
-	var CaptionRenderer = class extends PictureRenderer {
-		#caption;
-		#alt;
-		constructor(theme, canvas, scene) {
-			super(theme, canvas);
-			const { caption, alt } = scene;
-			this.#caption = showsWholeStory(withDefaults(scene)) ? "" : caption ?? "";
-			this.#alt = alt ?? "";
-		}
-		document({ width, height }, texts, lines, css = "") {
-			const described = {
-				...texts,
-				description: this.#alt || texts.description
-			};
-			const caption = wrapped(this.#caption, width - 24, FONT_SIZE$6);
-			if (caption.length === 0) return super.document({
-				width,
-				height
-			}, described, lines, css);
-			const drawn = this.draw(b`<svg class="picture">${caption.map((line, i) => b`<text class="export-caption" font-size=${FONT_SIZE$6} x=${12} y=${height + FONT_SIZE$6 + i * LINE_HEIGHT$3}>${line}</text>`)}</svg>`);
-			const size = {
-				width,
-				height: height + caption.length * LINE_HEIGHT$3 + 12
-			};
-			return super.document(size, described, [...lines, ...svgLines(drawn, this).slice(1, -1)], css);
-		}
-	};
-	// www/diagrams/coloured-text.ts
-	init_lit_html();
-	init_text_direction();
-	/** `text` begins at `offset` of the text that the ranges refer to. */
-	function split(text, ranges, offset) {
-		const pieces = [];
-		let done = 0;
-		for (const { from, to, colour, isLiteral = false } of ranges) {
-			if (to <= offset || from >= offset + text.length) continue;
-			const start = Math.max(0, from - offset);
-			pieces.push({ words: text.slice(done, start) }, {
-				words: text.slice(start, to - offset),
-				colour,
-				isLiteral
-			});
-			done = to - offset;
-		}
-		return [...pieces, { words: text.slice(done) }];
-	}
-	var colouredHtml = (text, ranges = [], offset = 0) => split(text, ranges, offset).map(({ words, colour, isLiteral }) => colour ? T`<span class="mention ${colour}" translate=${isLiteral ? "no" : A$1}>${words}</span>` : words);
-	/** The content of an SVG `text` for each line into which `text` was wrapped. */
-	function colouredLines(text, lines, ranges = []) {
-		let end = 0;
-		return lines.map((line) => {
-			const bare = withoutDirectionMark(line);
-			const offset = text.indexOf(bare, end);
-			if (offset < 0 || ranges.length === 0) return line;
-			end = offset + bare.length;
-			return split(line, ranges, end - line.length).map(({ words, colour }) => colour ? b`<tspan class="mention ${colour}">${words}</tspan>` : b`<tspan>${words}</tspan>`);
-		});
-	}
-	// www/figure/description.ts
-	init_appearance();
-	init_compare();
-	init_client();
-	init_islands();
-	init_large_clusters();
-	init_entries();
-	init_operation();
-	init_quorum();
-	init_two_phase_names();
-	/** Each panel with its heading and caption. */
-	function inWords(pictures) {
-		const panels = [...new Set(pictures.map(({ panel }) => panel))];
-		panels.sort((a, b) => (a.caseIndex ?? -1) - (b.caseIndex ?? -1));
-		return sentences(panels.flatMap((panel) => {
-			const { mark, text = "" } = panel.caption ?? {};
-			return [
-				panels.length > 1 ? panel.heading?.label ?? "" : "",
-				mark ? `(${mark}) ${text}`.trim() : text,
-				panelInWords(pictures.filter((picture) => picture.panel === panel))
-			];
-		}));
-	}
-	/** The pictures of one panel. */
-	function panelInWords(pictures) {
-		const details = pictures.flatMap(({ description = [], annotations = [] }) => [description, annotations].flat());
-		const isComplete = details.length > 0 && pictures.every(({ describesItself }) => describesItself);
-		if (!pictures[0] || isComplete) return sentences(details);
-		const { panel } = pictures[0];
-		const cluster = pictures.find(({ name }) => name === "cluster")?.shown;
-		const logs = pictures.find(({ name }) => name === "logs" || name === "terms")?.shown;
-		const { ui } = cluster ?? panel;
-		const frame = {
-			...(cluster ?? panel).frame,
-			servers: (logs ?? panel).frame.servers
-		};
-		const changes = pictures.findLast((one) => one.changes)?.changes;
-		const servers = frame.servers.filter(({ id }) => !isHidden(ui, id));
-		return sentences([
-			changes ? changesText(changes, frame, ui) : "",
-			servers.map((server) => serverText(server, frame, ui)).join("; "),
-			cluster ? clusterFacts(frame, ui).join("; ") : "",
-			...logs ? logTexts(logs.frame, logs.ui) : [],
-			...details
-		]);
-	}
-	/** An author's own description, and the notes that it cannot know of at every moment. */
-	var withAnnotations = (text, pictures) => [text, pictures.flatMap(({ annotations = [] }) => annotations).join("; ")].join(" ").trim();
-	var sentences = (parts) => parts.filter((part) => part !== "").map((part, i, { length }) => i === length - 1 || /[.!?。！？]$/.test(part) ? part : `${part}.`).join(" ");
-	var listOf = (ids, ui) => ids.map((id) => nameOf$1(ui, id)).join(", ");
-	/** Names the servers together of which the same is said. */
-	function merged$1(facts, ui) {
-		const subjects = /* @__PURE__ */ new Map();
-		for (const [id, text] of facts) subjects.set(text, [...subjects.get(text) ?? [], id]);
-		return [...subjects].map(([text, ids]) => [listOf(ids, ui), text]);
-	}
-	function changesText({ marked, deleted, otherCase }, frame, ui) {
-		const facts = [];
-		const entries = [];
-		for (const { id, index, detail } of marked) {
-			const [server, client] = [serverIn(frame, id), frame.clients.find((one) => one.id === id)];
-			if (client) facts.push(clientText(client, ui));
-			else if (detail) entries.push([id, detail.text]);
-			else if (server && index) entries.push([id, placeText(server, index, ui)]);
-			else if (server) facts.push(serverText(server, frame, ui));
-		}
-		for (const entry of deleted) entries.push([entry.server, labelOf$1(ui, "deleted entry # (#)", entry.index, textOf(entry, ui) || labelOf$1(ui, "term #", entry.term))]);
-		for (const [names, text] of merged$1(entries, ui)) facts.push(`${names}: ${text}`);
-		if (facts.length === 0) return "";
-		return labelOf$1(ui, otherCase ? "Unlike the other case: #" : "Changed: #", facts.join("; "));
-	}
-	function serverText(server, frame, ui) {
-		const { id, up, paused, role, term, twoPhase } = server;
-		const name = nameOf$1(ui, id);
-		if (!up) return `${name}: ${translated(ui, downReason(server))}`;
-		if (twoPhase) return `${name}: ${twoPhaseState(twoPhase, frame, (...label) => labelOf$1(ui, ...label)).join(", ")}`;
-		const title = isDeposed(server, frame) ? "stale leader" : role === "preCandidate" ? "pre-candidate" : role;
-		const facts = [labelOf$1(ui, title), labelOf$1(ui, "term #", term)];
-		const place = membership(server, asKnownTo(id, frame));
-		if (place) facts.push(labelOf$1(ui, place));
-		if (paused) facts.push(labelOf$1(ui, "paused"));
-		const sign = ui.spotlight?.signs?.get(id);
-		if (sign) facts.push(labelOf$1(ui, sign));
-		return `${name}: ${facts.join(", ")}`;
-	}
-	var ONE_LONG_LINE = {
-		x: 0,
-		y: 0,
-		width: 1e400,
-		height: 0
-	};
-	var clientText = (client, ui) => `${nameOf$1(ui, client.id)}: ${clientLines(client, ONE_LONG_LINE, ui)}`;
-	function clusterFacts({ servers, clients, groups, cuts, configuration }, ui) {
-		const facts = [];
-		const isShown = (id) => !isHidden(ui, id);
-		const { voters, outgoing } = configuration;
-		const set = (title, ids) => `${labelOf$1(ui, title)}: ${listOf(ids, ui)}`;
-		if (outgoing.length > 0) facts.push(set("old voters", outgoing), set("new voters", voters));
-		else if (voters.length < servers.length) facts.push(set("voters", voters));
-		if (groups) facts.push(labelOf$1(ui, "partition: #", groups.map((ids) => listOf(ids.filter(isShown), ui)).join(" | ")));
-		for (const { from, to } of cuts) if (isShown(from) && isShown(to)) facts.push(labelOf$1(ui, "link # → # cut", nameOf$1(ui, from), nameOf$1(ui, to)));
-		for (const client of clients) if (isShown(client.id) && shownOp(client)) facts.push(clientText(client, ui));
-		return facts;
-	}
-	function logTexts(frame, ui) {
-		return merged$1(summarizeBySide(frame, ui).servers.map((server) => {
-			const { id, snapshot, log, lastIndex } = server;
-			const indexes = log.map(({ index }) => index);
-			if (snapshot) indexes.unshift(snapshot.lastIndex);
-			return [id, indexes.map((index) => placeText(server, index, ui)).join(", ") || labelOf$1(ui, "# entries", lastIndex)];
-		}), ui).map(([names, text]) => labelOf$1(ui, "Log of #: #", names, text));
-	}
-	/** What a log has at an index. */
-	function placeText(server, index, ui) {
-		if (index === server.snapshot?.lastIndex) return `${labelOf$1(ui, "snapshot")} ≤ ${index}`;
-		if (index > server.lastIndex) return labelOf$1(ui, "entry # is missing", index);
-		const [cell, name] = [entryAt(server, index), labelOf$1(ui, "entry #", index)];
-		if (!cell) return name;
-		const facts = isInitialEntry(cell) ? [] : [entryText$1(cell, ui)];
-		if (!server.twoPhase) facts.push(labelOf$1(ui, "term #", cell.term));
-		if (!server.twoPhase && index <= committedIn(server)) facts.push(labelOf$1(ui, "committed"));
-		return labelOf$1(ui, "# (#)", name, facts.join(", "));
-	}
-	// www/figure/panel-layout.ts
-	init_geometry();
-	/** The part of the width that the side column gets. */
-	var SIDE_SHARE = {
-		least: .4,
-		most: .46
-	};
-	/** It gets its larger share if that leaves the main column this much room. */
-	var MAIN_WIDTH = 290;
-	var usualShape = (width) => ({
-		width,
-		isWide: width + 24 >= 560
-	});
-	/** Their boxes are relative to the panel. */
-	function picturesOf(panel, { width, isWide }, figureRoom, fixedHeight) {
-		const { frame, ui, paintings } = panel;
-		const sideWidth = Math.round(clamp$1(width - 12 - MAIN_WIDTH, width * SIDE_SHARE.least, width * SIDE_SHARE.most));
-		const pictures = [];
-		let y = 0;
-		const rows = rowsOf$4(paintings, isWide);
-		for (const [i, row] of rows.entries()) {
-			const share = (i === 0 ? 2 : 1) / (rows.length + 1);
-			const room = fixedHeight ? {
-				...figureRoom,
-				height: Math.floor(share * (fixedHeight - (rows.length + 1) * 12))
-			} : figureRoom;
-			if (i > 0) y += 12;
-			const widthOf = ({ column }) => row.length === 1 ? width : column === "side" ? sideWidth : width - sideWidth - 12;
-			const drawn = row.map((painting) => ({
-				painting,
-				...painting.draw(ui, widthOf(painting), frame, room)
-			}));
-			const rowHeight = Math.max(...drawn.map(({ height }) => height));
-			let x = 0;
-			for (const { painting, height, ...drawing } of drawn) {
-				const { name, describesItself = false } = painting;
-				const box = {
-					x,
-					y: y + Math.round((rowHeight - height) / 2),
-					width: widthOf(painting),
-					height
-				};
-				pictures.push({
-					...drawing,
-					name,
-					describesItself,
-					box,
-					panel
-				});
-				x += box.width + 12;
-			}
-			y += rowHeight;
-		}
-		return pictures;
-	}
-	/** In a still before the first entry, the logs after another picture are only a puzzling list of names. */
-	function withoutEmptyLogs(pictures) {
-		const last = pictures.at(-1);
-		return last?.name === "logs" && last.panel.frame.servers.every(({ lastIndex }) => lastIndex === 0) && !last.changes?.deleted.length && pictures.length > 1 ? pictures.slice(0, -1) : pictures;
-	}
-	function rowsOf$4(paintings, isWide) {
-		const rows = [];
-		for (const painting of paintings) {
-			const last = rows.at(-1);
-			if (isWide && painting.column === "side" && last?.at(-1)?.column === "main") last.push(painting);
-			else rows.push([painting]);
-		}
-		return rows;
-	}
-	// www/state/figure/forms.ts
-	/** The time in a case when the playhead is at `atUs`. */
-	var timeInCase = (form, index, atUs) => form.kind === "lockstep" ? form.lockstep.timeIn(index, atUs) : atUs;
-	// www/explain/opening.ts
-	/** The steps of a built-in scenario that ends at this time, if it is the opening. */
-	function openingSteps(scenario, endUs) {
-		return scenario === "two-may-crash" ? stepsOf({
-			moments: TWO_MAY_CRASH,
-			kind: "opening",
-			lookSeconds: 1.85
-		}, endUs) : void 0;
-	}
-	function stepsOf({ moments, kind, lookSeconds }, endUs) {
-		return moments.map(({ atUs, text, phrases, aside = null, claims = [] }, i) => {
-			return {
-				seq: i,
-				atUs,
-				untilUs: moments[i + 1]?.atUs ?? endUs,
-				kind,
-				text,
-				phrases,
-				aside,
-				claims,
-				unnamed: moments.slice(i + 1).flatMap(({ names }) => names ?? []),
-				lookSeconds
-			};
-		});
-	}
-	/** The steps as they are paced. A visitor joins in the middle of the first one, and needs its full time from there. */
-	function splitAtFirstPicture(steps) {
-		const [first, ...rest] = steps;
-		if (first?.kind !== "opening" || first.untilUs <= 184e3) return steps;
-		const parts = FIRST_SENTENCE_PARTS.map((part, i) => ({
-			...first,
-			...part,
-			untilUs: FIRST_SENTENCE_PARTS[i + 1]?.atUs ?? first.untilUs
-		}));
-		return [
-			{
-				...first,
-				untilUs: FIRST_PICTURE_US,
-				lookSeconds: 0
-			},
-			...parts,
-			...rest
-		];
-	}
-	var ALL, CRASHED, REST$1, LEADER, FOLLOWERS, entry, VALUES$1, TWO_DOWN, FIRST_PICTURE_US, FIRST_SENTENCE_PARTS, TWO_MAY_CRASH, INVITATION;
-	var init_opening = __esmMin((() => {
-		init_caption();
-		init_claims();
-		init_phrases();
-		ALL = [
-			"S1",
-			"S2",
-			"S3",
-			"S4",
-			"S5"
-		];
-		[CRASHED, REST$1] = [["S3", "S5"], [
-			"S1",
-			"S2",
-			"S4"
-		]];
-		LEADER = ["S3"];
-		FOLLOWERS = [
-			"S1",
-			"S2",
-			"S4",
-			"S5"
-		];
-		entry = (index, names, is) => ({
-			type: "entry",
-			names,
-			index,
-			is
-		});
-		VALUES$1 = {
-			type: "value",
-			names: ALL,
-			key: "x"
-		};
-		TWO_DOWN = {
-			type: "process",
-			names: CRASHED,
-			is: "down"
-		};
-		/** A first visit starts here: all servers have x=1 and the same log, and the write of x=2 is about to begin. */
-		FIRST_PICTURE_US = 184e3;
-		/** The first sentence promises the same data, so the time in which only the leader has applied x=2 passes quickly. */
-		FIRST_SENTENCE_PARTS = [
-			{
-				atUs: FIRST_PICTURE_US,
-				seconds: .9
-			},
-			{
-				atUs: 195500,
-				seconds: 2.8
-			},
-			{
-				atUs: 22e4,
-				seconds: .3
-			},
-			{
-				atUs: 242500,
-				seconds: 1.45
-			}
-		];
-		TWO_MAY_CRASH = [
-			{
-				atUs: 0,
-				...narrated(phraseOf("Raft keeps the same data on several servers, even if some crash")),
-				claims: [VALUES$1]
-			},
-			{
-				atUs: 25e4,
-				...narrated(phraseOf("Two crash, and the other three keep working")),
-				claims: [VALUES$1, TWO_DOWN]
-			},
-			{
-				atUs: 36e4,
-				...narrated(phraseOf("Each row is a server’s log of changes"), phraseOf("A # changes nothing", phraseOf("#|noop", verbatim("no-op")))),
-				claims: [VALUES$1]
-			},
-			{
-				atUs: 385e3,
-				names: ["clients"],
-				...narrated(phraseOf("A client asks the leader to store #", verbatim("x=4"))),
-				claims: [
-					VALUES$1,
-					{
-						type: "sends",
-						names: ["C1"]
-					},
-					...hasRole(["S1"], "leader")
-				]
-			},
-			{
-				atUs: 397665,
-				...narrated(phraseOf("# adds # to its log and sends out copies", named$5("S1"), verbatim("x=4"))),
-				claims: [VALUES$1, entry(5, ["S1"], "open")]
-			},
-			{
-				atUs: 426351,
-				names: ["commits"],
-				...narrated(phraseOf("Three of five are a majority, so # is committed", verbatim("x=4"))),
-				claims: [
-					VALUES$1,
-					entry(5, ["S1"], "committed"),
-					entry(5, REST$1, "present"),
-					mentions$1("C1")
-				]
-			},
-			{
-				atUs: 46e4,
-				...narrated(phraseOf("# and # restart and get what they missed", named$5("S3"), named$5("S5"))),
-				claims: [{
-					...VALUES$1,
-					names: REST$1
-				}, {
-					type: "process",
-					names: CRASHED,
-					is: "up"
-				}]
-			},
-			{
-				atUs: 56e4,
-				names: ["timers", "heartbeats"],
-				...narrated(phraseOf("Each ring is a timer, which the leader’s heartbeats reset")),
-				claims: [VALUES$1, ...hasRole(["S1"], "leader")]
-			},
-			{
-				atUs: 65e4,
-				...narrated(phraseOf("The leader crashes, so the timers run down")),
-				claims: [VALUES$1, {
-					type: "process",
-					names: ["S1"],
-					is: "down"
-				}]
-			},
-			{
-				atUs: 800868,
-				names: ["terms"],
-				...narrated(phraseOf("# times out first, starts term # and asks for votes", named$5("S3"), termOf(2))),
-				claims: [...hasRole(LEADER, "candidate", 2), mentions$1(...ALL)]
-			},
-			{
-				atUs: 827604,
-				...narrated(phraseOf("# wins term #: a term is a numbered period with at most one leader", named$5("S3"), termOf(2))),
-				claims: [
-					...hasRole(LEADER, "leader", 2),
-					{
-						type: "votes",
-						names: LEADER,
-						count: 3
-					},
-					mentions$1(...ALL)
-				]
-			},
-			{
-				atUs: 966e3,
-				...narrated(phraseOf("# is back, and all five logs agree", named$5("S1"))),
-				claims: [{
-					type: "sameLogs",
-					names: ALL
-				}, mentions$1("C1")]
-			}
-		];
-		/** What the stage says in the fresh run that follows, until the visitor's first command. */
-		INVITATION = narrated(phraseOf("Now it is your turn. # leads this new cluster, which stores #", named$5("S3"), verbatim("x=1")));
-	})), init_fresh_run = __esmMin((() => {}));
-	var init_state = __esmMin((() => {
-		init_scenario();
-		init_menu();
-		init_scene();
-		init_screen();
-		init_history();
-		INITIAL_SCENE.mode;
-	}));
-	// www/state/running.ts
-	var init_running = __esmMin((() => {
-		init_screen();
-		init_state();
-	}));
-	// www/state/narration.ts
-	/** Until the narrator has loaded, the opening plays as usual. Any other run says at most how things stand. */
-	function withoutNarrator(frame, text, options, outcome = narrated(leaderClause(frame))) {
-		const steps = openingSteps(options.builtIn ?? "", frame.scenarioEndUs ?? -1) ?? [{
-			...outcomeAfter(frame, 0, 0),
-			...outcome,
-			...text === "raft 1\ntitle Your run: five servers\nservers 5\nclients 1\nseed 1\nset storage write-first\nset client-retry never\nset client-window 100\n@0ms  timeout S3\n@70ms C1 put x=1 via S3\n" && INVITATION
-		}];
-		return {
-			steps,
-			at: steps.findLastIndex(({ atUs }) => atUs <= frame.atUs),
-			pace: paceOf({
-				steps: splitAtFirstPicture(steps),
-				flights: []
-			}, idleSpeedOf(frame, options)),
-			restUs: null,
-			isReading: false
-		};
-	}
-	/** Stands in for the outcome if a visitor interrupts the opening before that code has arrived. */
-	function leaderClause(frame) {
-		if (frame.protocol !== "raft") return phraseOf("# is the coordinator", named$5("S1"));
-		const leader = leaderOf(frame);
-		return leader ? phraseOf("# is the leader in term #", named$5(leader.id), termOf(leader.term)) : phraseOf("there is no leader");
-	}
-	var HEARTBEAT_S, idleSpeedOf, outcomeAfter, hasEnded, longest, isLatest;
-	var init_narration = __esmMin((() => {
-		init_settings$1();
-		init_caption();
-		init_opening();
-		init_phrases();
-		init_quorum();
-		init_fresh_run();
-		init_pace();
-		init_running();
-		/** A stage that runs on shows a heartbeat this often. A message then takes most of a second, so it can be clicked. */
-		HEARTBEAT_S = 3;
-		idleSpeedOf = (frame, { runsOn }) => longest(frame, "heartbeat") / 1e6 / (runsOn ? HEARTBEAT_S : 1);
-		outcomeAfter = ({ seq }, atUs, untilUs) => ({
-			seq: seq + 1,
-			atUs,
-			untilUs,
-			kind: "outcome",
-			text: "",
-			aside: null,
-			claims: []
-		});
-		/** Whether the playhead is at the scenario's end, or past it. */
-		hasEnded = ({ atUs, scenarioEndUs }) => atUs >= (scenarioEndUs ?? 1e400);
-		/** The value of a setting in µs. Of a range, the end; of several servers, the longest. */
-		longest = ({ settings }, name) => Math.max(...[settingValue(settings, name), ...exceptions(settings, name).map(({ value }) => value)].map((value) => typeof value === "number" ? value : value.maxUs));
-		/** Whether the narration has told nothing since this event, apart from the author's captions and the outcome. */
-		isLatest = (seq, { steps, at }) => steps.slice(0, at + 1).every((step) => step.seq <= seq || step.kind === "caption" || step.kind === "outcome");
-	}));
-	// www/state/sentence-colours.ts
-	/** `claims` are those of a narrator's sentence. The result of a step has none, and does not single out the logs of its servers. */
-	function coloursOf(runs, frame, claims) {
-		const named = claims ? runs.flatMap(({ value }) => value?.type === "server" ? value.words : []) : [];
-		const colourOfEntry = (isMeant) => entryColour(isMeant, frame, claims ?? [], named);
-		const ranges = [];
-		let before = "";
-		for (const { text, value } of runs) {
-			const colour = value && valueColour(value, frame, colourOfEntry);
-			if (colour) {
-				const from = NOUN.exec(before)?.index ?? before.length;
-				const isLiteral = valuesOf(value).some(({ type }) => type === "server" || type === "command");
-				ranges.push({
-					from,
-					to: before.length + text.length,
-					colour,
-					isLiteral
-				});
-			}
-			before += text;
-		}
-		return ranges;
-	}
-	function valueColour(value, frame, colourOfEntry) {
-		switch (value.type) {
-			case "server": return colourOfServer(value.words, frame);
-			case "term":
-			case "entries": return value.term === void 0 ? null : termClass(value.term);
-			case "indexes": return colourOfEntry(({ index }) => value.first <= index && index <= value.last);
-			case "command": return colourOfEntry(({ text }) => text === value.words);
-			default: return null;
-		}
-	}
-	function colourOfServer(id, { servers }) {
-		const server = servers.find((one) => one.id === id);
-		if (!server) return null;
-		return server.up ? serverColour(server) : termClass(0);
-	}
-	/** Logs can disagree about an entry, so this looks first at what the sentence is about. `null` if several terms remain. */
-	function entryColour(isMeant, { protocol, servers }, claims, named) {
-		if (protocol !== "raft") return null;
-		const logsOf = (names) => servers.flatMap(({ id, log }) => names.includes(id) ? log : []);
-		const claimed = claims.flatMap((claim) => {
-			if (claim.type === "removed") return claim.entries;
-			return claim.type === "entry" ? logsOf(claim.names).filter(({ index }) => index === claim.index) : [];
-		});
-		for (const entries of [
-			claimed,
-			logsOf(named),
-			servers.flatMap(({ log }) => log)
-		]) {
-			const [term, other] = new Set(entries.filter(isMeant).map((entry) => entry.term));
-			if (term !== void 0) return other === void 0 ? termClass(term) : null;
-		}
-		return null;
-	}
-	var NOUN;
-	var init_sentence_colours = __esmMin((() => {
-		init_types();
-		init_phrase();
-		/** A coloured number takes the noun before it along. */
-		NOUN = /(?:\bterm|\bentry|任期|条目) $/i;
-	}));
-	// www/state/spotlight.ts
-	function spotlightOf({ text, phrases, claims = [], unnamed = [], about }) {
-		const all = (type) => claims.filter((claim) => claim.type === type);
-		const removed = all("removed").flatMap(({ names, entries }) => names.flatMap((server) => entries.map((entry) => ({
-			...entry,
-			server
-		}))));
-		const places = [...all("entry"), ...[...removed, ...about?.entries ?? []].map(({ server, index }) => ({
-			names: [server],
-			index
-		}))];
-		const [value] = all("value");
-		return {
-			names: about ? [...about.names, ...about.links.flatMap(({ from, to }) => [from, to])] : subjectsOf(claims),
-			...about && { links: about.links },
-			unnamed,
-			removed,
-			votesOf: all("votes").flatMap(({ names }) => names),
-			nextIndexOf: all("nextIndex").flatMap(({ names }) => names),
-			hasLeases: all("lease").length > 0,
-			...isAbout("heartbeats", {
-				text,
-				phrases
-			}) && { hasHeartbeats: true },
-			...value && { key: value.key },
-			...places.length > 0 && { entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)) }
-		};
-	}
-	var init_spotlight = __esmMin((() => {
-		init_claims();
-		init_topics();
-	}));
-	// www/explain/stale-answer.ts
-	/** The cause of an old value that a server gave without asking the others. */
-	function staleCause(server, way, { servers, groups }, isItsMajority, clocks = []) {
-		const self = servers.find(({ id }) => id === server);
-		const ahead = servers.filter(({ term }) => term > (self?.term ?? 0));
-		const leader = leaderOf({ servers });
-		const sideOf = (id = "") => groups?.find((group) => group.includes(id));
-		const [side, leadersSide] = [sideOf(server), sideOf(leader?.id)];
-		const isCutOff = side !== void 0 && leadersSide !== void 0 && side !== leadersSide;
-		const successor = leader && ahead.includes(leader) ? leader.id : null;
-		if (way === "stale" || successor === null && !isItsMajority(ahead.map(({ id }) => id))) return {
-			kind: "behind",
-			leader: leader && isCutOff ? leader.id : null
-		};
-		if (way !== "lease") return {
-			kind: "replaced",
-			successor,
-			isCutOff
-		};
-		const aheadUs = clocks.find(({ id }) => id === server)?.clockAheadUs ?? 0;
-		return {
-			kind: "lease",
-			successor,
-			isClockBehind: clocks.some((other) => other.clockAheadUs > aheadUs)
-		};
-	}
-	/** The stale read that a violation is about. `null` if it is about something else, or if the two values do not show it. */
-	function staleAnswerIn({ stale, events }, trace, run, frame) {
-		const read = stale === null ? null : trace.operation(stale);
-		const involved = events.flatMap((seq) => trace.event(seq) ?? []);
-		const last = involved.at(-1);
-		const sent = last && sendingOf(last.event.type === "Sent" ? last.seq : last.cause, trace);
-		const packet = sent?.event.packet;
-		if (!read || !sent || packet?.type !== "Response" || packet.op !== stale || packet.reply.type !== "Done") return null;
-		const { value } = packet.reply;
-		const current = involved.flatMap((event) => valuesTold(event, read.key, trace)).findLast((other) => other !== value);
-		if (current === void 0) return null;
-		const server = serverName(packet.from);
-		const isAlone = read.type === "Read" && sendingOf(sent.cause, trace)?.event.packet.type === "Query";
-		const standing = () => standingIn(run.lanes(sent.atUs, sent.atUs));
-		const isItsMajority = (ids) => isMajority$1(run.majoritiesAt(sent.seq, Uint32Array.from(ids, serverNumber), packet.from));
-		const cause = isAlone ? staleCause(server, read.mode, standing(), isItsMajority, frame.servers) : null;
-		const way = read.type === "Read" ? read.mode : "log";
-		return {
-			client: clientName(packet.to),
-			server,
-			key: read.key,
-			way,
-			value,
-			current,
-			cause
-		};
-	}
-	/** The value of a key that a client learns with this event, if any. */
-	function valuesTold({ event }, key, trace) {
-		if (event.type !== "Returned" || event.outcome.type !== "Ok") return [];
-		const operation = trace.operation(event.op);
-		if (operation?.key !== key) return [];
-		return [isRead(operation) ? event.outcome.value : writtenValue(operation)];
-	}
-	var standingIn;
-	var init_stale_answer = __esmMin((() => {
-		init_causes();
-		init_format();
-		init_operation();
-		init_quorum();
-		standingIn = ({ spans, walls }) => ({
-			servers: [...new Map(spans.map((span) => [span.server, {
-				...span,
-				id: span.server
-			}])).values()],
-			groups: walls.at(-1)?.groups ?? null
-		});
-	}));
-	// www/explain/harm.ts
-	var HEADLINES$1;
-	var init_harm = __esmMin((() => {
-		init_t();
-		/** The harm in plain words, by the property that is violated. */
-		HEADLINES$1 = {
-			ElectionSafety: translatable("Two leaders in one term"),
-			LogMatching: translatable("Two logs contradict each other"),
-			LeaderCompleteness: translatable("A committed entry is lost"),
-			StateMachineSafety: translatable("Two servers commit conflicting entries"),
-			QuorumDurability: translatable("A committed entry is not stored safely"),
-			ReadFreshness: translatable("A read is served from stale state"),
-			ExactlyOnce: translatable("One command takes effect twice"),
-			Progress: translatable("The cluster no longer works"),
-			OneVotePerTerm: translatable("A server votes twice"),
-			MonotonicTerm: translatable("A term decreases"),
-			MonotonicCommit: translatable("A commit index decreases"),
-			LeaderAppendOnly: translatable("A leader removes entries from its log"),
-			Durability: translatable("A server promises what is not on its disk"),
-			ConfigurationOverlap: translatable("Two groups of voters can decide without each other"),
-			Atomicity: translatable("One server commits what another aborts"),
-			Linearizability: translatable("Clients see what no single copy could show")
-		};
-	}));
-	// www/explain/stale-sentence.ts
-	/** What a stale read answered, and in a second sentence why. A server that has stopped since then is told in the past tense. */
-	function staleSentence(answer, hasStopped = false) {
-		const { server, key, way, value, current, cause } = answer;
-		const answers = value === null ? phraseOf(hasStopped ? "# found no #" : "# finds no #", named$5(server), verbatim(key)) : phraseOf(hasStopped ? "# answered #" : "# answers #", named$5(server), verbatim(value));
-		const truth = current === null ? phraseOf(cause === null ? "# should be deleted" : "# is already deleted", verbatim(key)) : phraseOf(cause === null ? "# should be #" : "# is already #", verbatim(key), verbatim(current));
-		return {
-			...narrated(phraseOf("#, but #", answers, truth), causeOf$1(hasStopped ? {
-				...answer,
-				cause: null
-			} : answer)),
-			actors: hasStopped ? [] : [server],
-			claims: readClaims(key, cause?.kind === "lease"),
-			way,
-			explainedIn: STALE_ANSWERS[cause?.kind ?? "behind"]
-		};
-	}
-	function causeOf$1({ client, server, key, current, cause }) {
-		const who = named$5(server);
-		switch (cause?.kind) {
-			case void 0: return current === null ? phraseOf("a client was told that # is deleted before # asked", verbatim(key), named$5(client)) : phraseOf("a client was told that # is # before # asked", verbatim(key), verbatim(current), named$5(client));
-			case "behind": return cause.leader === null ? phraseOf("# answers from its own copy, which lacks the newest write", who) : phraseOf("# is cut off from the leader # and answers from its own stale copy", who, named$5(cause.leader));
-			case "replaced": return phraseOf(cause.isCutOff ? "# is cut off and does not know that #" : "# does not know that #", who, replacement(cause.successor));
-			case "lease": return phraseOf(cause.isClockBehind ? "#’s clock is behind, so it still trusts its lease after #" : "# still trusts its lease after #", who, replacement(cause.successor));
-		}
-	}
-	var STALE_ANSWERS, replacement;
-	var init_stale_sentence = __esmMin((() => {
-		init_caption();
-		init_claims();
-		init_phrases();
-		STALE_ANSWERS = {
-			behind: "stale-read",
-			replaced: "read-round",
-			lease: "lease-drift"
-		};
-		replacement = (successor) => successor === null ? phraseOf("it has been replaced") : phraseOf("# has replaced it", named$5(successor));
-	}));
-	// www/explain/violation-sentence.ts
-	/**
-	* A violation as the stage tells it. A stale read has its reason in the second sentence. The engine's evidence exists only in English, so
-	* a translation names the property and its harm.
-	*/
-	function violationSentence({ text, names: [name = ""], stale }, servers = [], isTranslated = false) {
-		if (stale === null && isTranslated) return narrated(phraseOf("# is violated: #", phraseOf(name), phraseOf(HEADLINES$1[name.replaceAll(" ", "")])));
-		if (stale === null) return {
-			text,
-			phrases: {
-				clauses: [printed(text)],
-				asides: [],
-				isFragment: true,
-				isNarrated: true
-			}
-		};
-		const hasStopped = servers.some(({ id, up, paused }) => id === stale.server && (!up || paused));
-		return staleSentence({
-			...stale,
-			current: newestValue$1(stale, servers)
-		}, hasStopped);
-	}
-	/**
-	* A violation of Progress that comes from the timeouts, with that cause. `null` for any other violation. The engine's evidence only counts
-	* the leaders, and would replace the sentence that has told the cause until then.
-	*/
-	function timingViolation({ names, text }, frame) {
-		const timing = names[0] === "Progress" && frame.servers.length > 1 ? badTiming(frame.settings) : null;
-		if (timing === null || text.includes("is their leader")) return null;
-		if (timing.doLeadersLast && leaderOf(frame)) return null;
-		const effect = phraseOf(timing.doLeadersLast ? "one election after another fails" : "there is no stable leader");
-		return narrated(phraseOf("# is violated: #", phraseOf("Progress"), effect), timing.cause);
-	}
-	/** Later writes may have replaced the value that the read missed. “x is already 3” then names the one that the picture shows. */
-	function newestValue$1({ key, value, current, cause }, servers) {
-		const [newest] = servers.filter(({ up }) => up).sort((a, b) => b.lastApplied - a.lastApplied);
-		const shown = newest?.state.find((pair) => pair.key === key)?.value;
-		return cause === null || shown === void 0 || shown === value ? current : shown;
-	}
-	var init_violation_sentence = __esmMin((() => {
-		init_caption();
-		init_harm();
-		init_phrases();
-		init_quorum();
-		init_stale_sentence();
-		init_timing();
-		init_wording();
-	}));
-	// www/scenario/shown-caption.ts
-	/** The sentence for this moment; `null` if the author has not said anything yet. */
-	function captionOf(frame) {
-		const { said, saidHolds } = frame;
-		if (said === null) return null;
-		return said !== "" && saidHolds !== false ? said : summary(frame);
-	}
-	var init_shown_caption = __esmMin((() => {
-		init_summary();
-	}));
-	// www/state/event-list.ts
-	/** Inserts an event in the order of the trace, unless the list contains it. */
-	function insert(events, event) {
-		const at = events.findIndex(({ seq }) => seq >= event.seq);
-		if (events[at]?.seq !== event.seq) events.splice(at < 0 ? events.length : at, 0, event);
-	}
-	var PAST_COUNT, FUTURE_COUNT, PLAYING_COUNT, EVENTS_PER_STEP$1, LONGEST_SEARCH, EventListBuilder;
-	var init_event_list = __esmMin((() => {
-		init_trace_reader();
-		/** How many events the list shows while time stands still, before and after the playhead. */
-		PAST_COUNT = 60;
-		FUTURE_COUNT = 20;
-		/** How many events it shows while time runs: as many as fit without scrolling. */
-		PLAYING_COUNT = 14;
-		/** How many events of the trace one step of the search reads. */
-		EVENTS_PER_STEP$1 = 128;
-		/** How far back the search goes, in events. */
-		LONGEST_SEARCH = 1400;
-		EventListBuilder = class {
-			#session;
-			#list = {
-				past: [],
-				future: [],
-				more: {
-					before: false,
-					after: false
-				}
-			};
-			#search = null;
-			/** The event up to which the last search has filled the list. The next search stops there. */
-			#searchedTo = null;
-			/** Whether the run is that of a large cluster. Read once. */
-			#isLargeKnown;
-			#isLarge = () => {
-				this.#isLargeKnown ??= isLargeCluster(this.#session.events(0, 1)[0]);
-				return this.#isLargeKnown;
-			};
-			constructor(session) {
-				this.#session = session;
-			}
-			/** Forgets what was found on another branch. */
-			reset() {
-				this.#search = null;
-				this.#searchedTo = null;
-			}
-			/** The latest events while time runs. The search for them is spread over several frames, so that no frame takes long. */
-			whilePlaying(level, seq, schedule) {
-				if (schedule.isDue("event search")) this.#search = {
-					seq,
-					at: seq,
-					found: []
-				};
-				if (schedule.isDue("event search step")) do
-					this.#searchStep(level);
-				while (this.#search !== null && schedule.updatesAll);
-				return this.#list;
-			}
-			#searchStep(level) {
-				if (this.#search === null) return;
-				const { seq, at, found } = this.#search;
-				const last = this.#searchedTo;
-				const continuesFrom = last !== null && last.level === level && seq >= last.seq ? last.seq : null;
-				const first = continuesFrom ?? Math.max(0, seq - LONGEST_SEARCH);
-				const from = Math.max(first, at - EVENTS_PER_STEP$1);
-				const latest = [...this.#session.events(from, at - from).filter(({ event }) => isShownAt(event, level, this.#isLarge)), ...found].slice(-14);
-				this.#search = {
-					seq,
-					at: from,
-					found: latest
-				};
-				if (latest.length < PLAYING_COUNT && from > first) return;
-				const past = (continuesFrom === null ? latest : [...this.#list.past, ...latest]).slice(-14);
-				this.#list = {
-					past,
-					future: [],
-					more: {
-						before: false,
-						after: false
-					}
-				};
-				this.#searchedTo = {
-					seq,
-					level
-				};
-				this.#search = null;
-			}
-			/** The events around the playhead while time stands still. Contains the selected event and the `evidence` of a violation at every level. */
-			whilePaused({ extraEvents, scene: { level, selection } }, { seq, version }, evidence, trace, reachedUs) {
-				this.reset();
-				const futureCount = FUTURE_COUNT + extraEvents.after;
-				const past = trace.before(seq, level, PAST_COUNT + extraEvents.before);
-				const future = trace.from(seq, level, futureCount).filter(({ atUs }) => atUs <= reachedUs);
-				const first = past[0]?.seq ?? seq;
-				for (const always of [...selection?.type === "event" ? [selection.seq] : [], ...evidence]) {
-					const event = always >= first ? trace.event(always) : null;
-					if (event) insert(event.seq < seq ? past : future, event);
-				}
-				this.#list = {
-					past,
-					future,
-					more: {
-						before: first > 0,
-						after: future.length >= futureCount && seq < version
-					}
-				};
-				return this.#list;
-			}
-		};
-	}));
-	// www/moves/run-moves.ts
-	/** All moves of a run, including those that are ahead of the playhead. */
-	function movesOf(scenario) {
-		let found = cache$1.get(scenario);
-		if (!found) {
-			const { fork, script } = scenario;
-			const past = script.filter(({ atUs, command }, i) => !isWithoutEffect(command) && (!fork || (fork.isTimed ? i < fork.pastCommands : atUs <= fork.atUs)));
-			const length = beginsWithSteps(scenario) ? past.length : startLength(past);
-			found = {
-				start: past.slice(0, length),
-				moves: withGroups([...groupByTime(past.slice(length)), ...typedMoves(scenario)], scenario)
-			};
-			cache$1.set(scenario, found);
-		}
-		return found;
-	}
-	function withGroups(moves, scenario) {
-		const { script } = withIsolationsAsPartitions(scenario);
-		let groups = [];
-		let next = 0;
-		return moves.map((move) => {
-			for (let line = script[next]; line && line.atUs < move.atUs; line = script[++next]) {
-				if (line.command.type === "partition") groups = line.command.groups;
-				if (line.command.type === "heal") groups = [];
-			}
-			return {
-				...move,
-				groups
-			};
-		});
-	}
-	function typedMoves({ fork, steps: all, script }) {
-		const moves = [];
-		let next = 0;
-		for (const { words, firstStep, endStep, fromUs, toUs } of fork?.moves ?? []) {
-			const steps = all.slice(firstStep, endStep).filter(({ kind }) => kind === "action" || kind === "wait");
-			if (fromUs === null || toUs === null || steps.length === 0) continue;
-			const commands = [];
-			let caption = "";
-			for (let line = script[next]; line && line.atUs <= toUs; line = script[++next]) {
-				const { atUs, command } = line;
-				if (atUs < fromUs || command.type === "steer") continue;
-				if (command.type === "say" && !command.condition) caption ||= command.text;
-				if (!isWithoutEffect(command)) commands.push(command);
-			}
-			moves.push({
-				atUs: fromUs,
-				commands,
-				typed: {
-					words,
-					steps,
-					caption,
-					endUs: toUs
-				}
-			});
-		}
-		return moves;
-	}
-	function groupByTime(script) {
-		const moves = [];
-		for (const { atUs, command } of script) {
-			const last = moves.at(-1);
-			if (last?.atUs === atUs) last.commands.push(command);
-			else moves.push({
-				atUs,
-				commands: [command]
-			});
-		}
-		return moves;
-	}
-	/** How many commands set the cluster up. */
-	function startLength(script) {
-		const steered = script.findLastIndex(({ command }) => command.type === "steer") + 1;
-		if (steered > 0) return steered;
-		const atZero = script.filter(({ atUs }) => atUs === 0);
-		const [next, afterNext] = script.slice(atZero.length);
-		if (!next || next.atUs >= SETUP_US || next.atUs === afterNext?.atUs) return atZero.length;
-		const { command } = next;
-		const hasElection = atZero.some((line) => line.command.type === "timeout");
-		const isWrite = command.type === "operation" && command.operation.type === "Put";
-		const isSetup = hasElection ? isWrite : command.type === "timeout";
-		return atZero.length + (isSetup ? 1 : 0);
-	}
-	var SETUP_US, cache$1;
-	var init_run_moves = __esmMin((() => {
-		init_scenario();
-		init_settings$2();
-		init_partition();
-		/** No election timer fires before this time by default, so an earlier `timeout` only chooses the first leader. */
-		SETUP_US = DEFAULTS["election-timeout"].minUs;
-		cache$1 = /* @__PURE__ */ new WeakMap();
-	}));
-	// www/state/move-window.ts
-	/** The periods with messages that tell something new. A heartbeat does not, nor does what a leader keeps sending to a silent follower. */
-	function burstsOf(rows, range, pauseUs) {
-		const bursts = [];
-		const known = /* @__PURE__ */ new Set();
-		for (let row = 0; row < arrowCount(rows); row++) {
-			const arrow = arrowAt(rows, row);
-			const { from, to, kind, term, entries, refused, sentUs, endUs } = arrow;
-			if (isRoutine$4(arrow) || sentUs < range.fromUs || sentUs > range.toUs) continue;
-			const key = `${from} ${to} ${kind} ${term} ${entries} ${refused}`;
-			if (REQUESTS.includes(kind)) known.clear();
-			if (known.has(key)) continue;
-			known.add(key);
-			const last = bursts.at(-1);
-			if (kind === APPEND_REPLY && !refused && sentUs > (last?.toUs ?? 0) + pauseUs / 4) continue;
-			if (last && sentUs <= last.toUs + pauseUs) bursts[bursts.length - 1] = {
-				...last,
-				toUs: Math.max(last.toUs, endUs)
-			};
-			else bursts.push({
-				fromUs: sentUs,
-				toUs: endUs
-			});
-		}
-		return bursts;
-	}
-	function moveWindow(session, scenario, frame, width) {
-		const { atUs, settings } = frame;
-		const { minUs, maxUs } = settingValue(settings, "latency");
-		const flightUs = Math.max(1e3, (minUs + maxUs) / 2);
-		const moveUs = movesOf(scenario).moves.findLast((move) => move.atUs <= atUs)?.atUs ?? 0;
-		const burstsIn = (fromUs, toUs) => burstsOf(session.arrows(fromUs, toUs + 1, atUs), {
-			fromUs,
-			toUs
-		}, FLIGHTS.pause * flightUs);
-		const backUs = FLIGHTS.back * flightUs;
-		let bursts = burstsIn(Math.max(moveUs, atUs - backUs), atUs);
-		if (bursts.length === 0 && atUs - backUs > moveUs) {
-			const aftermathUs = Math.max(backUs, AFTERMATH_TIMEOUTS * longest(frame, "election-timeout"));
-			bursts = burstsIn(moveUs, Math.min(atUs, moveUs + aftermathUs));
-		}
-		const used = 1 - MARGIN$3.before - MARGIN$3.after;
-		const longestUs = flightUs * Math.max(FLIGHTS.shortest, width / LEAST_FLIGHT);
-		const around = (fromUs, lengthUs) => clampWindow(Math.round(fromUs - MARGIN$3.before * lengthUs), Math.round(fromUs + (1 - MARGIN$3.before) * lengthUs));
-		const last = bursts.at(-1);
-		if (!last) return around(moveUs, longestUs);
-		const fromUs = [moveUs, ...bursts.map((burst) => burst.fromUs)].find((us) => last.toUs - us <= used * longestUs);
-		if (fromUs === void 0) {
-			const pageUs = used * longestUs;
-			return around(last.fromUs + Math.floor((Math.min(atUs, last.toUs - pageUs / 2) - last.fromUs) / pageUs) * pageUs, longestUs);
-		}
-		let lengthUs = FLIGHTS.shortest * flightUs;
-		while (used * lengthUs < last.toUs - fromUs) lengthUs *= GROWTH;
-		return around(fromUs, Math.min(lengthUs, longestUs));
-	}
-	var LEAST_FLIGHT, FLIGHTS, AFTERMATH_TIMEOUTS, GROWTH, MARGIN$3, REQUESTS;
-	var init_move_window = __esmMin((() => {
-		init_geometry();
-		init_settings$1();
-		init_engine();
-		init_run_moves();
-		init_narration();
-		/** A message needs this many pixels for its label. */
-		LEAST_FLIGHT = 26;
-		/** The shortest window, the pause that ends a burst and how far to look back, as multiples of a message's delay. */
-		FLIGHTS = {
-			shortest: 5,
-			pause: 2,
-			back: 150
-		};
-		/** What a move causes is looked for during this many election timeouts. */
-		AFTERMATH_TIMEOUTS = 4;
-		/** A window grows in steps of this factor, so that it holds still while a burst goes on. */
-		GROWTH = 1.3;
-		/** The share of the window before the move, and after its last message. */
-		MARGIN$3 = {
-			before: .1,
-			after: .08
-		};
-		REQUESTS = [KINDS.indexOf("Request"), KINDS.indexOf("Query")];
-	}));
-	// www/explain/written-stories.ts
-	/** The steps of a built-in scenario that ends at this time, if they are written by hand. */
-	function writtenSteps(scenario, endUs) {
-		const narration = STORIES.get(scenario);
-		return narration ? stepsOf(narration, endUs) : openingSteps(scenario, endUs);
-	}
-	var FIVE_SERVERS, THREE, VALUES_OF_THREE, C1_WAITS, SENT_TWICE, STORIES;
-	var init_written_stories = __esmMin((() => {
-		init_caption();
-		init_claims();
-		init_opening();
-		init_phrases();
-		init_wording();
-		FIVE_SERVERS = [
-			{
-				atUs: 0,
-				...narrated(phraseOf("Five servers keep the same data, so that two may crash and nothing is lost"), phraseOf("Raft is how they agree on each change"))
-			},
-			{
-				atUs: 1e3,
-				names: ["clients"],
-				...narrated(phraseOf("# is a client. It will ask for a change", named$5("C1"))),
-				claims: [mentions$1("C1")]
-			},
-			{
-				atUs: 2e3,
-				...narrated(phraseOf("Each server keeps a log: the list of all changes, in order"))
-			},
-			{
-				atUs: 3e3,
-				names: ["timers"],
-				...narrated(phraseOf("One server must lead and decide that order"), phraseOf("Each ring is a timer, set at random"))
-			},
-			{
-				atUs: 206283,
-				...narrated(phraseOf("#’s timer ran out first. It is now a candidate and asks for votes", named$5("S3"))),
-				claims: hasRole(LEADER, "candidate")
-			},
-			{
-				atUs: 226e3,
-				names: ["terms"],
-				...narrated(phraseOf("An election begins a term: a numbered period with at most one leader"), phraseOf("Each server votes once per term")),
-				claims: [{
-					type: "term",
-					names: ALL,
-					term: 1
-				}, {
-					type: "votedFor",
-					names: FOLLOWERS,
-					candidate: "S3"
-				}]
-			},
-			{
-				atUs: 236165,
-				...narrated(phraseOf("# has a majority of the votes, so it leads term #", named$5("S3"), termOf(1)), phraseOf("Its first log entry, #, changes nothing", entryName("no-op"))),
-				claims: [
-					...hasRole(LEADER, "leader", 1),
-					{
-						type: "votes",
-						names: LEADER,
-						count: 3
-					},
-					{
-						type: "entry",
-						names: LEADER,
-						index: 1,
-						is: "present"
-					},
-					mentions$1(...FOLLOWERS)
-				]
-			},
-			{
-				atUs: 341e3,
-				...narrated(phraseOf("The leader sends heartbeats, which reset the timers")),
-				claims: [...hasRole(LEADER, "leader"), mentions$1(...FOLLOWERS)]
-			},
-			{
-				atUs: 604e3,
-				...narrated(phraseOf("# asks the leader to store #", named$5("C1"), verbatim("x=10"))),
-				claims: [{
-					type: "client",
-					names: ["C1"],
-					is: "waiting"
-				}, ...hasRole(LEADER, "leader")]
-			},
-			{
-				atUs: 610534,
-				...narrated(phraseOf("# adds # to its log and sends it out", named$5("S3"), verbatim("x=10")), phraseOf("One copy is not safe yet")),
-				claims: [entry(2, LEADER, "open"), {
-					type: "lacks",
-					names: FOLLOWERS,
-					index: 2
-				}]
-			},
-			{
-				atUs: 622774,
-				...narrated(phraseOf("The others add it too and reply")),
-				claims: [entry(2, LEADER, "open"), mentions$1(...FOLLOWERS)]
-			},
-			{
-				atUs: 636709,
-				names: ["commits"],
-				...narrated(phraseOf("A majority has #, so it is committed: safe for good", verbatim("x=10")), phraseOf("If two servers crash, a third still has it")),
-				claims: [entry(2, LEADER, "committed"), entry(2, FOLLOWERS, "present")]
-			},
-			{
-				atUs: 705e3,
-				...narrated(phraseOf("All five logs agree. Now crash the leader")),
-				claims: [
-					{
-						type: "sameLogs",
-						names: ALL
-					},
-					entry(2, ALL, "committed"),
-					{
-						type: "client",
-						names: ["C1"],
-						is: "ok"
-					}
-				]
-			}
-		];
-		THREE = [
-			"S1",
-			"S2",
-			"S3"
-		];
-		VALUES_OF_THREE = {
-			...VALUES$1,
-			names: THREE
-		};
-		C1_WAITS = {
-			type: "client",
-			names: ["C1"],
-			is: "waiting"
-		};
-		/** Automatic narration would tell each round of the election and of both writes before the retry. */
-		SENT_TWICE = [
-			{
-				atUs: 0,
-				...narrated(phraseOf("Three servers elect a leader")),
-				claims: [mentions$1(...THREE)]
-			},
-			{
-				atUs: 3e5,
-				...narrated(phraseOf("The link from the leader to # is cut", named$5("C1"))),
-				claims: [...hasRole(["S1"], "leader"), mentions$1("C1")]
-			},
-			{
-				atUs: 4e5,
-				...narrated(phraseOf("# asks the leader to store #", named$5("C1"), verbatim("x=1"))),
-				claims: [C1_WAITS, mentions$1(...THREE)]
-			},
-			{
-				atUs: 439399,
-				...narrated(phraseOf("# is committed, but the answer to # is lost", verbatim("x=1"), named$5("C1"))),
-				claims: [entry(2, ["S1"], "committed"), C1_WAITS]
-			},
-			{
-				atUs: 5e5,
-				...narrated(phraseOf("Meanwhile # reads x, and then changes it to 2", named$5("C2"))),
-				claims: [VALUES_OF_THREE, mentions$1("C2")]
-			},
-			{
-				atUs: 7e5,
-				...narrated(phraseOf("The link works again, and # sends the same request again", named$5("C1"))),
-				claims: [VALUES_OF_THREE, C1_WAITS]
-			},
-			{
-				atUs: 872739,
-				...narrated(phraseOf("# is in the log twice, but x is still 2", verbatim("x=1")), phraseOf("Servers skip a repeated serial number")),
-				claims: [
-					VALUES_OF_THREE,
-					entry(2, ["S1"], "committed"),
-					entry(4, ["S1"], "committed"),
-					mentions$1("C1")
-				]
-			},
-			{
-				atUs: 1147395,
-				...narrated(phraseOf("# reads 2. Applying # again would have undone its write", named$5("C2"), verbatim("x=1"))),
-				claims: [VALUES_OF_THREE, mentions$1("C2")]
-			}
-		];
-		STORIES = /* @__PURE__ */ new Map([["five-servers", {
-			moments: FIVE_SERVERS,
-			kind: "opening",
-			lookSeconds: 0
-		}], ["once", {
-			moments: SENT_TWICE,
-			kind: "caption",
-			lookSeconds: 1
-		}]]);
-	}));
-	// www/state/narration-builder.ts
-	/** Playback does not skip ahead to a client's much later timeout. Until then, the stage describes the current state. */
-	function withLulls(steps, frame) {
-		const settlingUs = SETTLING_HEARTBEATS * longest(frame, "heartbeat");
-		return steps.flatMap((step, i) => {
-			const settledUs = step.atUs + settlingUs;
-			if (steps[i + 1]?.kind !== "gaveUp" || step.untilUs < settledUs + settlingUs) return step;
-			return [{
-				...step,
-				untilUs: settledUs
-			}, outcomeAfter(step, settledUs, step.untilUs)];
-		});
-	}
-	/** The step at the playhead, with a sentence that is true there. */
-	function asOfNow(step, frame, { changedUs, start }) {
-		const hasExpired = frame.atUs >= (step.expiresUs ?? 1e400);
-		if (step.kind === "outcome" && step.untilUs > step.atUs) return {
-			...step,
-			...outcome$1(frame)
-		};
-		const asOutcome = () => ({
-			...step,
-			explainedIn: void 0,
-			way: void 0,
-			...outcome$1(frame, changedUs <= frame.atUs)
-		});
-		const isResumed = step.kind === "start" && start.seq > 0;
-		if (step.kind === "outcome" || hasExpired || isResumed) return asOutcome();
-		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
-		if (step.kind !== "opening" && frame.seq > step.seq + 1e3 && frame.atUs > (frame.scenarioEndUs ?? 0)) return {
-			...asOutcome(),
-			expiresUs: frame.atUs
-		};
-		return {
-			...step,
-			claims: [...step.claims, mentions$1(...[...frame.servers, ...frame.clients].map(({ id }) => id))]
-		};
-	}
-	function nextStride(atUs, frame) {
-		const strideUs = STRIDE * longest(frame, "heartbeat");
-		return Math.ceil(Math.max(atUs, 1) / strideUs) * strideUs;
-	}
-	/** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
-	function readAhead(teller, session, frame, events) {
-		const { atUs, seq } = frame;
-		const scenarioEndUs = isEndless(frame) ? null : frame.scenarioEndUs;
-		const lastSeq = teller.seq + events;
-		for (;;) {
-			const wantedUs = scenarioEndUs ?? Math.max(calmUs(teller, frame), nextStride(atUs + longest(frame, "heartbeat"), frame));
-			const knowsEnough = scenarioEndUs === null ? (teller.steps.at(-12)?.atUs ?? 0) > atUs : teller.seq > seq + AHEAD_EVENTS;
-			const { knownUs } = teller;
-			if (knownUs >= wantedUs || knowsEnough) return false;
-			if (teller.seq >= lastSeq) return true;
-			const toUs = Math.min(wantedUs, knownUs + SLICE_US);
-			teller.readOn(Math.min(toUs, session.lookAhead(toUs, BUDGET_MS$1)), lastSeq - teller.seq);
-			if (teller.knownUs === knownUs) return false;
-		}
-	}
-	/** If nothing is to be told until this time, no election and no client's timeout is still to come. */
-	function calmUs({ steps, commandedUs }, frame) {
-		const waitUs = Math.min(longest(frame, "client-timeout"), LONGEST_WAIT_US);
-		return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, "election-timeout") + waitUs;
-	}
-	function nextRest(steps, commandedUs, frame) {
-		const rests = steps.filter(({ atUs }) => atUs >= commandedUs).filter(({ kind }, i) => kind === "outcome" || (i + 1) % MOST_STEPS === 0);
-		const next = rests.find(({ atUs }) => atUs > frame.atUs);
-		const last = rests.at(-1);
-		if (next || last?.kind !== "outcome") return next?.atUs ?? null;
-		const everyUs = HEARTBEATS * longest(frame, "heartbeat");
-		return frame.atUs + everyUs - (frame.atUs - last.atUs) % everyUs;
-	}
-	/** The frame with which the narration of a long run begins: so many events before `beforeSeq`. */
-	function earlierFrame(session, { scenarioEndUs }, events = PAST_EVENTS, beforeSeq = session.seq()) {
-		const [seq, atUs] = [session.seq(), session.atUs()];
-		const fromUs = beforeSeq > 2 * events ? session.events(beforeSeq - events, 1)[0]?.atUs : void 0;
-		if (fromUs === void 0) return void 0;
-		const earlier = atUs >= (scenarioEndUs ?? 1e400) && !session.isOver() ? session.copy() : session;
-		earlier.seek(Math.max(0, fromUs - 1));
-		const frame = earlier.frame(0, PAST_ENTRIES, true);
-		if (earlier !== session) {
-			earlier.free();
-			return frame;
-		}
-		session.seek(atUs);
-		while (session.seq() > seq) session.stepBack();
-		return frame;
-	}
-	var BUDGET_MS$1, BUDGET_EVENTS, SLICE_US, AHEAD_EVENTS, PAST_EVENTS, PAST_ENTRIES, SETTLING_US$1, SETTLING_HEARTBEATS, MOST_STEPS, HEARTBEATS, STRIDE, LONGEST_EVENTS, NarrationBuilder, isEndless, LONGEST_WAIT_US;
-	var init_narration_builder = __esmMin((() => {
-		init_claims();
-		init_opening();
-		init_outcome();
-		init_written_stories();
-		init_fresh_run();
-		init_narration();
-		init_pace();
-		/**
-		* How long the engine may look ahead within one frame of the page, and how many events the narration reads then. The frame that answers
-		* a command has other work too.
-		*/
-		BUDGET_MS$1 = 8;
-		BUDGET_EVENTS = {
-			answering: 100,
-			playing: 500,
-			paused: 2500
-		};
-		/** The engine looks ahead in slices of this length, so that it simulates little more than the narration reads. */
-		SLICE_US = 1e6;
-		/** The narration of a scenario with an end is read this many events ahead of the playhead. */
-		AHEAD_EVENTS = 2e4;
-		/** The narration of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
-		PAST_EVENTS = 1e3;
-		/** How many entries at the end of the logs such a narration knows. */
-		PAST_ENTRIES = 16;
-		/** The logs get this much time after the last step to become equal. */
-		SETTLING_US$1 = [1e3, 1e6];
-		/** After a step, all servers usually know of its result within this many heartbeats. */
-		SETTLING_HEARTBEATS = 2.5;
-		/** A run that never calms down stands still after this many steps. */
-		MOST_STEPS = 12;
-		/** Where there is nothing more to tell, *Continue* shows this many heartbeats, one each second. */
-		HEARTBEATS = 4;
-		/** A stage that runs on reads ahead by this many heartbeats at once. */
-		STRIDE = 10;
-		/** An endless narration starts afresh after this many events, so that its cost does not grow. */
-		LONGEST_EVENTS = 2e4;
-		NarrationBuilder = class {
-			#narrator;
-			#branch = -1;
-			#text = "";
-			#teller = null;
-			/** The steps that have been read, and the outcome if nothing follows them. */
-			#steps = [];
-			#pace = [];
-			#options = {};
-			/** `narrator` returns `null` while that code is loading. */
-			constructor(narrator) {
-				this.#narrator = narrator;
-			}
-			/** The narration at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
-			build(session, frame, text, options = {}) {
-				const { playing, builtIn, runsOn, omitsClients } = options;
-				const before = this.#options;
-				if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients) this.#teller = null;
-				this.#options = options;
-				const Teller = this.#narrator();
-				if (Teller === null) return withoutNarrator(frame, text, options, outcome$1(frame));
-				const teller = this.#tellerFor(Teller, session, frame, text);
-				const knownUs = teller.knownUs;
-				const mode = !playing ? "paused" : this.#steps.length === 0 ? "answering" : "playing";
-				const isReading = readAhead(teller, session, frame, BUDGET_EVENTS[mode]);
-				if (teller.knownUs > knownUs || this.#steps.length === 0) this.#arrange(teller, frame);
-				const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
-				const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
-				const steps = this.#steps.map((step, i) => i === at ? asOfNow(step, frame, teller) : step);
-				const failover = options.tellsFailover && steps[at]?.kind === "outcome" && teller.failoverIn(frame, session);
-				if (failover && steps[at]) steps[at] = {
-					...steps[at],
-					repeatsAnalysis: false,
-					...failover
-				};
-				if (omitsClients && steps[at]) steps[at] = {
-					...steps[at],
-					unnamed: ["clients"]
-				};
-				if (text === "raft 1\ntitle Your run: five servers\nservers 5\nclients 1\nseed 1\nset storage write-first\nset client-retry never\nset client-window 100\n@0ms  timeout S3\n@70ms C1 put x=1 via S3\n" && frame.atUs >= 2e5 && steps[at]) steps[at] = {
-					...steps[at],
-					...outcome$1(frame),
-					kind: "outcome",
-					...INVITATION
-				};
-				const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
-				return {
-					steps,
-					at,
-					pace: this.#pace,
-					restUs,
-					isReading,
-					flights: teller.flights
-				};
-			}
-			/** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
-			#tellerFor(Teller, session, frame, text) {
-				const { branch, seq, atUs } = frame;
-				const teller = this.#teller;
-				const isNear = teller && teller.start.atUs <= atUs && seq < teller.seq + 2e3;
-				const isLong = teller && isEndless(frame) && seq > teller.start.seq + LONGEST_EVENTS;
-				if (isNear && !isLong && teller instanceof Teller && branch === this.#branch && text === this.#text) return teller;
-				this.#branch = branch;
-				this.#text = text;
-				this.#teller = new Teller(session, earlierFrame(session, frame), this.#options.omitsClients);
-				this.#teller.readOn(atUs);
-				this.#steps = [];
-				return this.#teller;
-			}
-			#arrange(teller, frame) {
-				const { steps, flights, changedUs, commandedUs, knownUs } = teller;
-				const last = steps.at(-1);
-				const endUs = frame.scenarioEndUs ?? -1;
-				const idleSpeed = idleSpeedOf(frame, this.#options);
-				const written = writtenSteps(this.#options.builtIn ?? "", endUs);
-				if (!last || written || Math.max(changedUs, last.atUs) <= endUs) {
-					this.#steps = written ?? steps.map((step) => ({
-						...step,
-						untilUs: Math.min(step.untilUs, endUs)
-					}));
-					this.#pace = paceOf(written ? {
-						steps: splitAtFirstPicture(written),
-						flights: []
-					} : {
-						steps: this.#steps,
-						flights
-					}, knownUs >= endUs ? idleSpeed : void 0);
-					return;
-				}
-				const isCalm = knownUs >= calmUs(teller, frame);
-				const [least, most] = SETTLING_US$1;
-				const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
-				const settlingUs = this.#options.runsOn && changedUs - toldUs > most ? longest(frame, "heartbeat") : Math.max(changedUs - toldUs, least);
-				const atUs = toldUs + (isCalm ? Math.min(settlingUs, most) : least);
-				let told = [...steps.slice(0, -1), {
-					...last,
-					untilUs: atUs
-				}];
-				if (this.#options.runsOn) told = withLulls(told, frame);
-				this.#steps = isCalm ? [...told, outcomeAfter(last, atUs, atUs)] : told;
-				this.#pace = paceOf({
-					steps: told,
-					flights
-				}, isCalm ? idleSpeed : void 0);
-				if (this.#options.runsOn) this.#pace = withPromptEffects(this.#pace, told);
-			}
-		};
-		/** Whether the scenario has no end, or the run has gone past it. */
-		isEndless = (frame) => frame.scenarioEndUs === null || hasEnded(frame) && !frame.ended;
-		/** Nobody waits for a client that tries longer than this. */
-		LONGEST_WAIT_US = 1e7;
-	}));
-	// www/state/overwritten.ts
-	function removedAfter(afterUs, session, frame) {
-		const latest = /* @__PURE__ */ new Map();
-		for (const { kind, server, seq, atUs } of session.lanes(Math.max(0, afterUs), frame.atUs + 1).marks) if (kind === "truncated" && server && atUs > afterUs && seq < frame.seq) latest.set(server, seq);
-		return [...latest].flatMap(([server, seq]) => {
-			const event = session.events(seq, 1)[0]?.event;
-			if (event?.type !== "Noted" || event.note.type !== "Truncated") return [];
-			const { from, through } = event.note;
-			return entriesRemovedAt(session, seq, event.server, from, through).map((entry) => ({
-				...entry,
-				server
-			}));
-		});
-	}
-	var OverwrittenEntries;
-	var init_overwritten = __esmMin((() => {
-		init_scenario();
-		init_placed_entries();
-		OverwrittenEntries = class {
-			#key = "";
-			#entries = [];
-			/** What each server has removed last. `revision` changes with the scenario. */
-			at(session, frame, { script }, revision) {
-				let commandUs = -1;
-				for (const { atUs, command } of script) if (atUs <= frame.atUs && !isWithoutEffect(command) && command.type !== "steer") commandUs = Math.max(commandUs, atUs);
-				const key = [
-					revision,
-					frame.branch,
-					commandUs,
-					...frame.servers.map(({ lastTerm }) => lastTerm)
-				].join();
-				if (key !== this.#key) this.#entries = removedAfter(commandUs, session, frame);
-				this.#key = key;
-				return this.#entries;
-			}
-		};
-	}));
-	// www/state/own-narration.ts
-	/** As much of the automatic narration as the scene and Next leave. */
-	function shownNarration(automatic, state, frame, scenario) {
-		const { scene } = state;
-		if (!advancesToSentence(state)) return hasOwnNarration(scene) ? ownNarration(automatic, frame, scenario, scene) : automatic;
-		const narration = scene.stops === "all" && !hasOwnNarration(scene) ? withoutReplacedResults(automatic) : ownNarration(automatic, frame, scenario, scene);
-		return hasSteps(scenario) ? betweenStops(narration, scene) : narration;
-	}
-	/** With `stops: all`, Next keeps the automatic sentences, but does not wait at a result that the author's sentence replaces. */
-	function withoutReplacedResults(narration) {
-		const saidUs = new Set(narration.steps.filter(({ kind }) => kind === "caption").map(({ atUs }) => atUs));
-		const pace = narration.pace.map((one) => saidUs.has(one.fromUs + 1) ? {
-			...one,
-			speed: 1e400
-		} : one);
-		return {
-			...narration,
-			pace
-		};
-	}
-	/** A `say` among steps is about the picture at its stop, so it goes when that moves. Only with `stops: all` do the steps speak on the way. */
-	function betweenStops(narration, { stops }) {
-		const step = narration.steps[narration.at];
-		if (!step || stops === "all" && step.kind !== "caption") return narration;
-		return {
-			...narration,
-			isOwn: true,
-			steps: narration.steps.with(narration.at, {
-				...step,
-				...NO_CAPTION,
-				claims: []
-			})
-		};
-	}
-	/** Replaces the automatic narration. Only its important messages and its claims about the author's sentences are kept. */
-	function ownNarration(automatic, frame, scenario, scene) {
-		const isSilent = scene.narration === "none";
-		const { fromUs, toUs } = scene.clip ?? {
-			fromUs: 0,
-			toUs: frame.scenarioEndUs ?? 1e400
-		};
-		const sentences = /* @__PURE__ */ new Map([[0, ""]]);
-		if (!isSilent) for (const { atUs, text } of sayLines(scenario)) sentences.set(atUs, text);
-		const stop = isSilent ? void 0 : automatic.steps.find(({ kind }) => kind === "stopped");
-		if (stop) sentences.set(stop.atUs, stop.text);
-		const times = [...sentences.keys()];
-		const at = times.findLastIndex((atUs) => atUs <= frame.atUs);
-		const current = isSilent || frame.saidHolds === false ? { text: "" } : shownCaption(scenario, frame);
-		const steps = [...sentences].map(([atUs, text], i) => {
-			if (atUs === stop?.atUs) return stop;
-			const told = i === at && current.text !== "" ? automatic.steps.find((one) => one.kind === "caption" && one.atUs === atUs) : void 0;
-			return {
-				seq: i,
-				kind: "caption",
-				atUs,
-				untilUs: times[i + 1] ?? toUs,
-				...i === at ? current : { text },
-				aside: null,
-				claims: told?.claims ?? []
-			};
-		});
-		const own = {
-			...automatic,
-			steps,
-			at,
-			restUs: null,
-			isOwn: true
-		};
-		if (hasSteps(scenario)) return {
-			...own,
-			pace: paceWithoutResults(automatic, isSilent)
-		};
-		const reading = steps.map(({ atUs, untilUs, text }) => {
-			const shownUs = Math.min(untilUs, toUs) - Math.max(atUs, fromUs);
-			return {
-				fromUs: atUs,
-				speed: shownUs > 0 ? shownUs / 1e6 / readingSeconds(text) : 1e400
-			};
-		});
-		const motion = motionPace(automatic.flights ?? [], scenario, (toUs - fromUs) / 1e6);
-		return {
-			...own,
-			pace: slowerOf(motion, reading)
-		};
-	}
-	/** Steps have no timers to watch. They keep their own pace, without the time to read what is not shown. */
-	function paceWithoutResults({ steps, flights = [] }, isSilent) {
-		return paceOf({
-			steps: steps.map((step) => step.kind === "caption" && !isSilent ? step : {
-				...step,
-				...NO_CAPTION
-			}),
-			flights
-		});
-	}
-	/** `length` is that of the clip, in simulated seconds. */
-	function motionPace(flights, { settings }, length) {
-		const even = Math.min(settingValue(settings, "election-timeout").maxUs / 1e6 / TIMEOUT_S, length / CLIP_S.least);
-		const slowest = Math.max(even / MOST_SLOWDOWN, Number.isFinite(length) ? length / CLIP_S.most : 0, 1e-6);
-		const from = (fromUs, speed) => ({
-			fromUs,
-			speed: Math.max(slowest, Math.min(speed, even))
-		});
-		const pace = [from(0, even)];
-		let busyUntilUs = 0;
-		for (const { sentUs, arrivesUs } of flights) {
-			if (arrivesUs <= busyUntilUs) continue;
-			pace.push(from(Math.max(sentUs, busyUntilUs), (arrivesUs - sentUs) / 1e6 / CROSSING_S), from(arrivesUs, even));
-			busyUntilUs = arrivesUs;
-		}
-		return pace;
-	}
-	/** At each moment, the lowest speed of these paces. */
-	function slowerOf(...paces) {
-		const changes = paces.flatMap((pace, which) => pace.map((stretch) => ({
-			...stretch,
-			which
-		})));
-		const speeds = paces.map(() => 1e400);
-		const slower = [];
-		for (const { fromUs, speed, which } of changes.sort((a, b) => a.fromUs - b.fromUs)) {
-			speeds[which] = speed;
-			slower.push({
-				fromUs,
-				speed: Math.min(...speeds)
-			});
-		}
-		return slower;
-	}
-	var TIMEOUT_S, CROSSING_S, CLIP_S, MOST_SLOWDOWN, needsNoNarration, advancesToSentence, NO_NARRATION;
-	var init_own_narration = __esmMin((() => {
-		init_scenario();
-		init_settings$1();
-		init_caption();
-		init_say_lines();
-		init_scene();
-		init_pace();
-		/** How many seconds it takes to watch the longest election timeout, and an important message. */
-		TIMEOUT_S = 4;
-		CROSSING_S = .7;
-		/** Apart from reading, a clip lasts at least and at most this many seconds. */
-		CLIP_S = {
-			least: 3,
-			most: 40
-		};
-		/** On a very fast network, full slow motion would look like a frozen picture. */
-		MOST_SLOWDOWN = 50;
-		/** A paused figure that is silent or a storyboard needs nothing of the automatic narration, which takes a third of the time of a rerun. */
-		needsNoNarration = ({ figure, scene }) => figure !== null && (scene.narration === "none" || figure.plan.form.kind === "stills") && !scene.playing;
-		/** Whether Next is playing in a figure with the author's sentences. On the way to the next one, automatic ones would only hold the reader up. */
-		advancesToSentence = ({ figure, scene }) => scene.playing && figure?.isAdvancing === true && figure.plan.stops.some(({ isSaid }) => isSaid);
-		NO_NARRATION = {
-			steps: [],
-			at: 0,
-			pace: [],
-			restUs: null,
-			isReading: false
-		};
-	}));
-	// www/state/view-details.ts
-	var view_details_exports = /* @__PURE__ */ __exportAll({
-		EventListBuilder: () => EventListBuilder,
-		NO_NARRATION: () => NO_NARRATION,
-		NarrationBuilder: () => NarrationBuilder,
-		OverwrittenEntries: () => OverwrittenEntries,
-		captionOf: () => captionOf,
-		highlightOf: () => highlightOf$1,
-		moveWindow: () => moveWindow,
-		needsNoNarration: () => needsNoNarration,
-		outcome: () => outcome$1,
-		shownNarration: () => shownNarration,
-		staleAnswerIn: () => staleAnswerIn,
-		stepCaptionAt: () => stepCaptionAt,
-		timingViolation: () => timingViolation,
-		violationSentence: () => violationSentence
-	});
-	var init_view_details = __esmMin((() => {
-		init_outcome();
-		init_stale_answer();
-		init_results();
-		init_violation_sentence();
-		init_shown_caption();
-		init_event_list();
-		init_move_window();
-		init_narration_builder();
-		init_overwritten();
-		init_own_narration();
-	}));
-	// www/state/view-details-code.ts
-	var VIEW_DETAILS;
-	var init_view_details_code = __esmMin((() => {
-		init_lazy();
-		init_preload_helper();
-		VIEW_DETAILS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_view_details(), view_details_exports)), void 0, {}.url));
-	}));
-	// www/state/sentence.ts
-	/** A sentence about any frame, with the author's names and the colours of its terms. */
-	function worded(said, frame, ui) {
-		const { phrases, kind } = said;
-		const [text, aside] = captionRuns(ui, said);
-		const runs = phrases?.isNarrated && kind === "caption" ? [] : [
-			...text,
-			{ text: " " },
-			...aside
-		];
-		return {
-			...said,
-			...!phrases && frame.saidAbout && said.text === frame.said && { about: frame.saidAbout },
-			...phrases && isResult(said) && { headline: captionText(ui, {
-				text: "",
-				phrases: {
-					...phrases,
-					clauses: phrases.clauses.slice(0, 1),
-					asides: []
-				}
-			}) },
-			text: plainText(text),
-			aside: plainText(aside) || null,
-			colours: coloursOf(runs, frame, phrases?.isNarrated ? said.claims ?? [] : null)
-		};
-	}
-	/** A step's result has its details on a new line. */
-	function withHeadline(sentence) {
-		const text = withAside(sentence);
-		const { headline = text } = sentence;
-		return headline === text ? text : `${headline}\n${text.slice(headline.length).trim()}`;
-	}
-	/** Why the run cannot go on, a new violation, or else the current step of the story. */
-	function chooseSentence({ narration, violation, frame, ui }) {
-		if (frame.live && frame.limit !== null) return {
-			text: frame.limit,
-			isBad: true
-		};
-		const opening = narration?.isOwn || frame.atUs > (frame.scenarioEndUs ?? -1) ? void 0 : ui.appearance?.opening;
-		const step = opening === void 0 ? narration?.steps[narration.at] : narration?.steps.findLast(({ kind }, i) => i <= narration.at && OF_STEPS.includes(kind));
-		if (step?.kind === "caption" && isResult(step)) return step;
-		if (narration && opening !== void 0) {
-			if (!step) return { text: opening };
-			if (step.kind === "caption") return frame.said === "" || frame.saidHolds === false ? { text: "" } : step;
-			if (step.kind === "waiting") return step;
-		}
-		if (step?.kind === "stopped") return {
-			...step,
-			isBad: true
-		};
-		if (step && (narration?.isOwn || step.kind === "running")) return step;
-		if (narration && step?.kind === "result") {
-			const previous = narration.steps.findLast(({ kind, atUs }) => (kind === "result" || kind === "outcome") && atUs < step.atUs);
-			return {
-				...step,
-				isBad: violation !== null && violation.seq > (previous?.seq ?? 0)
-			};
-		}
-		const isCaption = step?.kind === "caption";
-		if (violation !== null && !step?.isSteered && (narration === null || isLatest(violation.seq, narration))) {
-			const ofTiming = isCaption ? null : VIEW_DETAILS.value?.timingViolation(violation, frame);
-			if (ofTiming) return {
-				...ofTiming,
-				kind: "stalemate",
-				isBad: true
-			};
-			const said = VIEW_DETAILS.value?.violationSentence(violation, frame.servers, !!ui.translations) ?? { text: violation.text };
-			const below = isCaption && {
-				aside: step.text,
-				phrases: said.phrases && {
-					...said.phrases,
-					asides: []
-				}
-			};
-			return {
-				...said,
-				...below,
-				isBad: true
-			};
-		}
-		if (isCaption && (frame.said === "" || frame.saidHolds === false)) return VIEW_DETAILS.value?.outcome(frame) ?? { text: "" };
-		return step ?? { text: "" };
-	}
-	var sentenceOf$1, OF_STEPS;
-	var init_sentence = __esmMin((() => {
-		init_appearance();
-		init_caption();
-		init_phrase();
-		init_narration();
-		init_sentence_colours();
-		init_view_details_code();
-		/** The sentence at the playhead, or the given one, with the author's names. */
-		sentenceOf$1 = (moment, said = chooseSentence(moment)) => worded(said, moment.frame, moment.ui);
-		OF_STEPS = [
-			"running",
-			"waiting",
-			"result",
-			"stopped",
-			"caption"
-		];
-	}));
-	// www/figure/panels.ts
-	init_appearance();
-	init_layout();
-	init_caption();
-	init_say_lines();
-	init_results();
-	init_violations();
-	init_frames();
-	init_sentence();
-	init_spotlight();
-	/** What a figure shows at a moment. */
-	function panelsOf(plan, moment) {
-		const { form } = plan;
-		const ui = {
-			...moment.ui,
-			appearance: plan.appearance,
-			isOnStage: true,
-			...plan.series.length > 0 && { series: plan.series },
-			...moment.narration?.isOwn && { highlight: NO_HIGHLIGHT }
-		};
-		switch (form.kind) {
-			case "run": return runPanel(form, plan, {
-				...moment,
-				ui
-			});
-			case "cases":
-			case "lockstep": return casePanels(form, plan, ui);
-			case "stills": return stillPanels(form, plan, ui);
-		}
-	}
-	/** How many panels could stand side by side. */
-	function panelsInGrid(plan) {
-		const { form } = plan;
-		if (form.kind === "stills") return form.stills.length;
-		return form.kind !== "run" && arrangementOf(form, plan) === "grid" ? form.cases.length : 1;
-	}
-	/** The sentences for which the figure keeps room below its panels. */
-	function sentencesBelow(plan) {
-		const { form, sentences, results } = plan;
-		switch (form.kind) {
-			case "run": return [...sentences, ...results.map(({ text }) => text)];
-			case "cases": return sentences;
-			case "lockstep": return hasOnlyCaptions(plan) ? [] : form.lockstep.sentences.common.map((one) => captionText(plan, one));
-			case "stills": return [];
-		}
-	}
-	/** The sentences for which the panel of each case keeps room. */
-	function captionsOfCases(plan) {
-		const { form, results } = plan;
-		if (form.kind !== "lockstep") return form.kind === "cases" ? results.map(({ text }) => text) : [];
-		const { own, common } = form.lockstep.sentences;
-		return (hasOnlyCaptions(plan) ? [...common, ...own] : own).map((one) => captionText(plan, one));
-	}
-	/** If cases side by side need captions, their common sentences use that room too. */
-	function hasOnlyCaptions(plan) {
-		const { form } = plan;
-		return form.kind === "lockstep" && form.lockstep.sentences.own.length > 0 && arrangementOf(form, plan) === "grid";
-	}
-	function runPanel({ scenario }, { paintings }, moment) {
-		const said = sentenceOf$1(moment);
-		const sentence = said.kind === "stopped" ? {
-			...said,
-			isBad: false
-		} : said;
-		return {
-			panels: [{
-				caseIndex: null,
-				frame: moment.ui.motion ? moment.frame : tidied(moment.frame, scenario),
-				ui: {
-					...moment.ui,
-					spotlight: spotlightOf(sentence)
-				},
-				paintings
-			}],
-			arrangement: "stack",
-			sentence
-		};
-	}
-	/** A panel of another frame than the playhead's, with its own caption. */
-	function told(frame, playheadUi, caption) {
-		const ui = {
-			...playheadUi,
-			atUs: frame.atUs,
-			logFrom: playheadUi.logFollows ? firstIndexAtEnd(frame, playheadUi.logCount) : playheadUi.logFrom,
-			motion: void 0,
-			highlight: NO_HIGHLIGHT
-		};
-		const sentence = sentenceOf$1({
-			frame,
-			ui,
-			narration: null,
-			violation: null
-		}, caption);
-		return {
-			ui: {
-				...ui,
-				spotlight: spotlightOf(sentence)
-			},
-			sentence
-		};
-	}
-	function stillPanels({ stills }, { headings, answer }, playheadUi) {
-		return {
-			panels: stills.map(({ frame, caseIndex, mark, caption: said, isSilent, paintings, addedAppearance }, i) => {
-				const appearance = addedAppearance ?? playheadUi.appearance;
-				const { ui, sentence } = told(frame, {
-					...playheadUi,
-					appearance,
-					isStill: true
-				}, said);
-				const beginsCase = caseIndex !== null && caseIndex !== stills[i - 1]?.caseIndex;
-				let caption = {
-					mark,
-					text: isSilent ? "" : withAside(sentence),
-					colours: sentence.colours ?? []
-				};
-				if (mark === answer?.quoted?.mark) caption = {
-					...answer.quoted,
-					colours: []
-				};
-				return {
-					caseIndex,
-					heading: beginsCase ? headings[caseIndex] : void 0,
-					caption,
-					isAdded: addedAppearance !== void 0,
-					frame,
-					ui,
-					paintings
-				};
-			}),
-			arrangement: "grid",
-			sentence: { text: "" }
-		};
-	}
-	function casePanels(form, plan, playheadUi) {
-		const { atUs, logFollows, logFrom } = playheadUi;
-		const cases = form.cases.map(({ session, scenario, paintings }, i) => {
-			session.seek(timeInCase(form, i, atUs));
-			return {
-				scenario,
-				paintings,
-				frame: tidied(stageFrame(session, logFollows ? null : logFrom), scenario)
-			};
-		});
-		const { common, captions } = form.kind === "lockstep" ? wordsAtStop(form, plan, atUs) : wordsAtTime(cases, plan);
-		const holds = ({ text }, { said, saidHolds }) => text !== said || saidHolds !== false;
-		const below = cases.every(({ frame }) => holds(common, frame)) ? common : NO_CAPTION;
-		return {
-			panels: cases.map(({ frame, paintings }, caseIndex) => {
-				const own = captions?.[caseIndex] ?? NO_CAPTION;
-				const { sentence } = told(frame, playheadUi, holds(own, frame) ? own : NO_CAPTION);
-				const text = withAside(sentence);
-				return {
-					caseIndex,
-					heading: plan.headings[caseIndex],
-					...captions && { caption: {
-						text,
-						colours: sentence.colours ?? []
-					} },
-					frame,
-					ui: told(frame, playheadUi, text === "" ? below : own).ui,
-					paintings
-				};
-			}),
-			arrangement: arrangementOf(form, plan),
-			isShared: form.kind === "lockstep" && form.lockstep.isSharedAt(atUs),
-			sentence: cases[0] ? told(cases[0].frame, playheadUi, below).sentence : { text: "" }
-		};
-	}
-	function wordsAtStop({ lockstep }, plan, atUs) {
-		const { captions, isCommon } = lockstep.saidAt(atUs);
-		const hasCaptions = lockstep.sentences.own.length > 0;
-		if (!isCommon || hasOnlyCaptions(plan)) return {
-			common: NO_CAPTION,
-			captions
-		};
-		return {
-			common: captions.find(({ text }) => text === "") ?? captions[0] ?? NO_CAPTION,
-			captions: hasCaptions ? [] : null
-		};
-	}
-	/** A caption is what the current step does in a case, or what only this case says. */
-	function wordsAtTime(cases, plan) {
-		const keys = new Set(plan.results.map(({ key }) => key));
-		const isResult = (one) => one !== null && keys.has(captionKey(one));
-		const said = cases.map(({ frame, scenario }) => shownCaption(scenario, frame));
-		const common = plan.sentences.length > 0 && !said.some(isResult) && said[0] || NO_CAPTION;
-		if (plan.results.length === 0) return {
-			common,
-			captions: null
-		};
-		return {
-			common,
-			captions: cases.map(({ frame, scenario }) => [stepCaptionAt(scenario, frame.atUs), shownCaption(scenario, frame)].find(isResult) ?? NO_CAPTION)
-		};
-	}
-	function arrangementOf({ kind }, { paintings }) {
-		if (paintings.every(({ labelsItsCase }) => labelsItsCase)) return "lanes";
-		const standsBeside = ({ isUpright, leastWidth }) => isUpright || kind === "lockstep" && leastWidth !== void 0;
-		return paintings.every(standsBeside) ? "grid" : "stack";
-	}
-	// www/figure/columns.ts
-	init_geometry();
-	init_sliced();
-	/** Unless a picture knows better, a panel is about as wide as on a phone. */
-	var PANEL_WIDTH = 300;
-	/** From this width on, a still has its logs beside its cluster if neither suffers. */
-	var WIDE_STILL = 490;
-	var leastPanelWidth = ({ paintings }) => Math.max(...paintings.map(({ leastWidth = PANEL_WIDTH }) => leastWidth));
-	/** As few rows as `most` columns allow, and then as evenly filled as possible. */
-	var evenly = (panels, most) => Math.ceil(panels / Math.ceil(panels / most));
-	function mostColumns(plan, width) {
-		const { form, headings } = plan;
-		if (plan.story && form.kind === "stills" && width < 560) return 1;
-		const panels = panelsInGrid(plan);
-		const most = clamp$1(Math.floor((width + 20) / (leastPanelWidth(plan) + 20)), 1, panels);
-		if (form.kind !== "stills" || headings.length < 2) return evenly(panels, most);
-		const shared = hasLongEnding(form.stills) || plan.pictures.length > 1 ? 0 : panels - headings.length;
-		return Math.min(most, Math.max(headings.length, shared));
-	}
-	/** The least width at which as many panels stand side by side as at this one. */
-	function leastDrawnWidth(plan, width) {
-		const columns = mostColumns(plan, width - 24);
-		return columns > 1 ? columns * (leastPanelWidth(plan) + 20) - 20 + 24 : 0;
-	}
-	var gridOf = (columns, width) => ({
-		...usualShape(Math.floor((width - (columns - 1) * 20) / columns)),
-		columns
-	});
-	var chosenGrids = memo();
-	/** The most compact grid that crops no log and crowds no label. If each does, the one that does so least. */
-	function storyboardGrid(plan, panels, width) {
-		return chosenGrids(plan, [width], () => finish(bestGrid(plan, panels, width, mostColumns(plan, width))));
-	}
-	/** The same choice among the grids of up to `most` columns. */
-	function* bestGrid(plan, panels, width, most) {
-		const grids = [...possibleGrids(width, most)];
-		let best = {
-			grid: gridOf(1, width),
-			flaws: 1e400
-		};
-		if (grids.length === 1) return best.grid;
-		for (const [i, grid] of grids.entries()) {
-			let flaws = 0;
-			for (const panel of panels) {
-				if (flaws >= best.flaws) break;
-				for (const picture of picturesOf(panel, grid, plan.room)) flaws += picture.flaws?.() ?? 0;
-				yield i / grids.length;
-			}
-			if (flaws < best.flaws) best = {
-				grid,
-				flaws
-			};
-		}
-		return best.grid;
-	}
-	function* possibleGrids(width, most) {
-		for (let columns = most; columns >= 1; columns--) {
-			const grid = gridOf(columns, width);
-			if (grid.width >= WIDE_STILL) yield {
-				...grid,
-				isWide: true
-			};
-			yield {
-				...grid,
-				isWide: false
-			};
-		}
-	}
-	// www/figure/lettering.ts
-	init_lit_html();
-	init_grid();
-	init_legend();
-	init_selectable();
-	init_text_size();
-	var FONT_SIZE$5 = 15;
-	/** Bold letters are about as wide as plain ones of this size. */
-	var BOLD_SIZE = 16.5;
-	var LINE_HEIGHT$2 = 20;
-	/** The room for the mark before a caption, and for the bar above a heading. */
-	var MARK_WIDTH = 30;
-	var BAR_HEIGHT = 10;
-	/** A figure that moves keeps its legend's room, so it has less of it. */
-	var LEGEND_LINES = {
-		still: 4,
-		moving: 2
-	};
-	function block(look, lines, width, { x = 0, y = 0 }, ornament) {
-		const height = y + Math.max(1, lines.length) * LINE_HEIGHT$2 + 4;
-		const texts = lines.map((line, i) => b`<text class=${look} x=${x} y=${y + FONT_SIZE$5 + i * LINE_HEIGHT$2}>${line}</text>`);
-		return {
-			height,
-			svg: b`<svg class="lettering" width=${width} height=${height} overflow="visible">${ornament ?? A$1}${texts}</svg>`
-		};
-	}
-	var drawRules = (text, width) => block("disabled-rules", balanced(text, width, FONT_SIZE$5), width, {});
-	function drawHeading$1({ label, verdict }, width) {
-		const look = verdict !== null && `is-${verdict}`;
-		const bar = b`<rect class=${classes("case-bar", look)} width=${width} height="2.5" />`;
-		return block(classes("case-heading", look), balanced(label, width, BOLD_SIZE), width, { y: BAR_HEIGHT }, bar);
-	}
-	function drawCaption({ mark, text, colours }, width, isCentred = false) {
-		const indent = mark ? MARK_WIDTH : 0;
-		const lines = colouredLines(text, balanced(text, width - indent, FONT_SIZE$5), colours);
-		if (isCentred) return block("still-caption middle", lines, width, {
-			x: width / 2,
-			y: 3
-		});
-		const disc = b`<circle class="still-disc" cx="11" cy="13" r="11" /><text class="still-mark middle" x="11" y="17.5">${mark}</text>`;
-		return block("still-caption", lines, width, {
-			x: indent,
-			y: 3
-		}, mark ? disc : void 0);
-	}
-	/** Explains each sign once. */
-	function drawLegend(all, width, isStill) {
-		const items = /* @__PURE__ */ new Map();
-		for (const item of all) if (item.isShown !== false && !items.has(item.texts[0])) items.set(item.texts[0], item);
-		const legend = logLegend([...items.values()], width, LEGEND_LINES[isStill ? "still" : "moving"]);
-		const height = isStill ? legend.height : LEGEND_LINES.moving * 17;
-		const drawn = legend.draw(translate({
-			x: (width - legend.width) / 2,
-			y: 0
-		}));
-		return {
-			height,
-			svg: b`<svg class="picture logs" width=${width} height=${height}>${drawn}</svg>`
-		};
-	}
-	// www/figure/picture-tabs.ts
-	/** The first is open until the reader chooses another. */
-	var TABS = [
-		["moves", "Moves"],
-		["logs", "Logs"],
-		["analysis", "Analysis"]
-	];
-	/** `stacked` are the pictures in one column. `null` if they need no tabs. */
-	function inTabs(stacked, chosen) {
-		const tabs = TABS.filter(([name]) => stacked.some((picture) => picture.name === name));
-		const tabbed = stacked.slice(-tabs.length);
-		if (tabs.length < 2 || !tabbed.every(({ name }) => tabs.some(([own]) => own === name))) return null;
-		const open = chosen < tabs.length ? chosen : 0;
-		const top = tabbed[0]?.box.y ?? 0;
-		const height = Math.max(...tabbed.map(({ box }) => box.height));
-		const pictures = stacked.slice(0, -tabs.length);
-		for (const { box, ...picture } of tabbed) if (picture.name === tabs[open]?.[0]) pictures.push({
-			...picture,
-			box: {
-				...box,
-				y: top + (height - box.height) / 2
-			}
-		});
-		return {
-			pictures,
-			height: top + height + 12,
-			pictureTabs: {
-				labels: tabs.map(([, label]) => label),
-				open
-			}
-		};
-	}
-	var CAPTION_GAP = 6;
-	function drawFigure(plan, moment, width, { fixedHeight, tab, place } = {}) {
-		const { panels, arrangement, sentence, isShared = false } = panelsOf(plan, moment);
-		const inner = Math.max(1, width - 24);
-		const isStoryboard = plan.form.kind === "stills";
-		const columns = mostColumns(plan, inner);
-		const isForked = plan.form.kind === "lockstep" && arrangement === "grid";
-		const hasTabs = isForked && columns < panels.length && tab !== void 0;
-		const grid = isStoryboard ? storyboardGrid(plan, panels, inner) : gridOf(hasTabs ? 1 : columns, inner);
-		const pictures = [];
-		let y = 12;
-		function addLine(name, drawing) {
-			const panel = pictures[0]?.panel ?? panels[hasTabs && !isShared ? tab : 0];
-			if (!panel || drawing.height === 0) return;
-			pictures.push(moved({
-				...lettered(name, drawing, panel, inner),
-				describesItself: true
-			}, 12, y));
-			y += drawing.height;
-		}
-		if (plan.answer && (!plan.story || moment.ui.isStill && !isStoryboard)) {
-			addLine("answer", plan.answer.draw(inner));
-			y += 12;
-		}
-		if (plan.rulesOff) addLine("rules", drawRules(plan.rulesOff, inner));
-		let rows = isStoryboard ? storyboardRows(panels, grid.columns) : inRows(panels, grid.columns);
-		if (hasTabs) rows = [panels];
-		else if (isForked && isShared && moment.ui.isStill) rows = rows.slice(0, 1);
-		const isMerged = isForked && isShared && rows.length === 1;
-		const look = {
-			grid,
-			arrangement,
-			hasTabs,
-			isMerged,
-			fixedHeight: fixedHeight && fixedHeight - (y - 12),
-			place: place && ((panel) => place(panel, grid.width, y - 12))
-		};
-		for (const [i, row] of rows.entries()) {
-			if (i > 0 && arrangement !== "lanes") y += 18;
-			const { cells, height } = drawRow(plan, row, look);
-			const shown = isMerged || hasTabs ? [cells[isMerged ? 0 : tab ?? 0] ?? []] : cells;
-			const left = 12 + (isMerged ? Math.round((inner - grid.width) / 2) : 0);
-			for (const [column, cell] of shown.entries()) for (const picture of cell) pictures.push(moved(picture, left + column * (grid.width + 20), y));
-			y += height;
-		}
-		if (pictures.some(({ legend }) => legend)) {
-			const items = pictures.flatMap(({ legend }) => legend?.() ?? []);
-			y += CAPTION_GAP;
-			addLine("legend", drawLegend(items, inner, isStoryboard));
-		}
-		const tabbed = plan.isRecap && !plan.isBrief && plan.form.kind === "run" && !grid.isWide && tab !== void 0 && inTabs(pictures, tab);
-		if (tabbed) return {
-			...tabbed,
-			sentence,
-			hasTabs,
-			isShared
-		};
-		return {
-			pictures,
-			height: pictures.length > 0 ? y + 12 : 12,
-			sentence,
-			hasTabs,
-			isShared
-		};
-	}
-	var inRows = (panels, columns) => Array.from({ length: Math.ceil(panels.length / columns) }, (_, i) => panels.slice(i * columns, (i + 1) * columns));
-	/** After the shared stills, the cases stand side by side. If they do not fit, one follows the other. */
-	function storyboardRows(panels, columns) {
-		const stillsOf = (index) => panels.filter(({ caseIndex }) => caseIndex === index);
-		const rows = inRows(stillsOf(null), columns);
-		const endings = panels.filter(({ heading }) => heading).map(({ caseIndex }) => stillsOf(caseIndex));
-		if (endings.length === 1 || endings.length > columns) return [...rows, ...endings.flatMap((ending) => inRows(ending, columns))];
-		for (let i = 0; endings.some(({ length }) => i < length); i++) rows.push(endings.map((ending) => ending[i]));
-		return rows;
-	}
-	var captionHeights = memo();
-	/** The headings, captions and pictures of a row each begin on one line. The boxes are relative to their cell. */
-	function drawRow(plan, row, { grid, arrangement, hasTabs, isMerged, fixedHeight, place }) {
-		const { width } = grid;
-		const cells = row.map(() => []);
-		let height = 0;
-		function addBand(draw, leastHeight = 0) {
-			const top = height;
-			height += leastHeight;
-			for (const [i, panel] of row.entries()) for (const picture of panel ? draw(panel) : []) {
-				if (!isMerged || picture.name !== "heading") cells[i]?.push(moved(picture, 0, top));
-				height = Math.max(height, top + picture.box.y + picture.box.height);
-			}
-		}
-		function addCaptions() {
-			if (!row.some((panel) => panel?.caption)) return;
-			addBand((panel) => panel.caption ? [lettered("caption", drawCaption(panel.caption, width, isMerged && !hasTabs), panel, width)] : [], captionHeights(plan, [width], () => Math.max(0, ...captionsOfCases(plan).map((text) => drawCaption({
-				text,
-				colours: []
-			}, width).height))));
-			height += CAPTION_GAP;
-		}
-		if (!hasTabs && arrangement !== "lanes") addBand((panel) => panel.heading ? [lettered("heading", drawHeading$1(panel.heading, width), panel, width)] : []);
-		if (arrangement !== "lanes") addCaptions();
-		addBand((panel) => {
-			const pictures = place?.(panel) ?? picturesOf(panel, grid, plan.room, fixedHeight);
-			return plan.form.kind === "stills" ? withoutEmptyLogs(pictures) : pictures;
-		});
-		if (arrangement === "lanes") addCaptions();
-		return {
-			cells,
-			height
-		};
-	}
-	function lettered(name, { svg, height }, panel, width) {
-		return {
-			name,
-			describesItself: panel.paintings.every((painting) => painting.describesItself),
-			svg,
-			panel,
-			box: {
-				x: 0,
-				y: 0,
-				width,
-				height
-			}
-		};
-	}
-	var moved = ({ box, ...picture }, x, y) => ({
-		...picture,
-		box: {
-			...box,
-			x: box.x + x,
-			y: box.y + y
-		}
-	});
-	/** What a title says to somebody who has not made the run: “Your run: crash S1” becomes “Crash S1”. */
-	var publicTitle = (title) => title.startsWith("Your run: ") ? title.slice(10).replace(/^./, (first) => first.toUpperCase()) : title;
-	// www/figure/verdict.ts
-	init_lit_html();
-	init_appearance();
-	// www/figure/story-text.ts
-	init_settings$1();
-	init_operation();
-	var SETTING_NOTES = [
-		[
-			"no-op",
-			"off",
-			"In this story, a new leader appends no #.",
-			"no-op",
-			"no-op"
-		],
-		[
-			"pre-vote",
-			"on",
-			"# is on.",
-			"PreVote",
-			"pre-vote"
-		],
-		[
-			"check-quorum",
-			"on",
-			"# is on.",
-			"CheckQuorum",
-			"check-quorum"
-		],
-		[
-			"stickiness",
-			"on",
-			"# is on.",
-			"Leader stickiness",
-			"leader-stickiness"
-		],
-		[
-			"reads",
-			"read-index",
-			"Reads use #.",
-			"ReadIndex",
-			"how-reads-work"
-		],
-		[
-			"reads",
-			"lease",
-			"Reads use #.",
-			"the leader’s lease",
-			"how-reads-work"
-		],
-		[
-			"reads",
-			"leader-local",
-			"Reads use #.",
-			"the mode “Leader alone”",
-			"stale-read"
-		],
-		[
-			"reads",
-			"stale",
-			"Reads use #.",
-			"the mode “Any server”",
-			"stale-read"
-		]
-	];
-	/** Each of these settings has no effect while its rule is off. */
-	var RULE_OF_SETTING = {
-		"pre-vote": "pre-vote",
-		"check-quorum": "check-quorum",
-		stickiness: "leader-stickiness"
-	};
-	function isInEffect(settings, name, value) {
-		const rule = RULE_OF_SETTING[name];
-		return settingValue(settings, name) === value && (rule === void 0 || isOn(settings, rule));
-	}
-	/** A setting that differs between the panels is the story's subject, so its captions and case labels name it. */
-	function footnotesOf(plan, scene, pictures) {
-		const panels = [...new Set(pictures.map(({ panel }) => panel))];
-		const notes = [];
-		const marks = pictures.flatMap(({ changes }) => changes?.marked.length ? changes : []);
-		if (marks.some(({ otherCase }) => otherCase)) notes.push(["Yellow marks what has changed, or where the cases first differ."]);
-		else if (marks.length > 0) notes.push(["Yellow marks what has changed."]);
-		for (const [name, value, ...note] of SETTING_NOTES) if (panels.every(({ frame }) => isInEffect(frame.settings, name, value))) notes.push(note);
-		const entries = panels.flatMap(({ frame }) => frame.servers).flatMap(({ log }) => log);
-		if (plan.pictures.includes("cluster") && entries.some(({ operation }) => operation && isRead(operation))) notes.push([
-			"A “get” entry is a read: here, reads #.",
-			"go through the log",
-			"how-reads-work"
-		]);
-		if (scene.pictures?.includes("timers")) notes.push([
-			"The height of a wedge is the time left on an #.",
-			"election timer",
-			"heartbeats"
-		]);
-		return notes;
-	}
-	/** The panel that the field `deciding` names. The numbers of cases repeat, so it counts through all of them. */
-	function decidingPanel(panels, { deciding }) {
-		if (deciding === null) return void 0;
-		return [...new Set(panels)].sort((a, b) => (a.caseIndex ?? -1) - (b.caseIndex ?? -1))[deciding - 1];
-	}
-	// www/puzzles/unsolved-link.ts
-	/** The fields that say how, or whether, a puzzle can be solved. */
-	var NO_SOLUTION = {
-		solve: null,
-		impossible: null,
-		point: null
-	};
-	// www/scene/edit-figure-text.ts
-	init_formats();
-	init_scene();
-	/** Sets fields in place, or adds them after the other fields. `null` removes a field. */
-	function withFields(text, changes) {
-		const { fields } = readFigureText(text);
-		const lineEnd = text.includes("\r\n") ? "\r\n" : "\n";
-		const lines = text.split(/\r?\n/);
-		for (const [name, value] of changes) {
-			if (value === fields.get(name)) continue;
-			let place = null;
-			for (const entry of fieldEntries(lines).reverse()) {
-				if (entry.name !== name) continue;
-				place = entry.line - 1;
-				lines.splice(place, 1 + entry.below.length);
-			}
-			if (value !== null) lines.splice(place ?? placeOfNewField(lines), 0, ...linesOf$2(name, value));
-		}
-		return lines.join(lineEnd);
-	}
-	/** A text that is this figure. It states `figure` only if it has no other field. */
-	function asFigureText(text, fields) {
-		const changes = new Map(fields);
-		changes.delete("figure");
-		const changed = withFields(text, changes);
-		return readFigureText(changed).isFigure ? changed : withFields(changed, /* @__PURE__ */ new Map([["figure", ""]]));
-	}
-	function placeOfNewField(lines) {
-		const last = fieldEntries(lines).findLast(({ field }) => field);
-		return last ? last.line + last.below.length : 1 + lines.findIndex((line) => /^\s*raft\s*\d/i.test(line));
-	}
-	function linesOf$2(name, value) {
-		const format = ALL_FIELDS.find((one) => one.name === name)?.format ?? TEXT;
-		if (format === FLAG) return [`#| ${name}: ${FLAG.read(value) ?? value}`];
-		return (LIST_FIELDS.includes(name) ? value.match(/\S(.*\S)?/g) ?? [""] : [value]).map((item) => {
-			const read = yamlValue(format, item);
-			return `#| ${name}: ${/^\s|\s$|[\p{Cc}\p{Zl}\p{Zp}]/u.test(item) || read !== void 0 && read !== item ? JSON.stringify(item) : item}`.trimEnd();
-		});
-	}
-	// www/export/svg-text.ts
-	/**
-	* The text is an attribute, so a page that inlines the SVG cannot show or find it. Percent-encoding keeps the control characters and line
-	* ends that XML would refuse or change. It is one line at the end, so another text changes no other line of a committed file.
-	*/
-	function withText(svg, text) {
-		const end = svg.lastIndexOf("</svg>");
-		const encoded = encodeURIComponent(withoutSolution(text).toWellFormed());
-		return `${svg.slice(0, end)} <metadata data-raft-text="${encoded}"/>\n${svg.slice(end)}`;
-	}
-	/** A picture of a puzzle is for its readers, who could look the solution up in the file. */
-	function withoutSolution(text) {
-		if (!readFigureText(text).fields.has("goal")) return text;
-		return withFields(text, new Map(Object.entries(NO_SOLUTION)));
-	}
-	/** The last line of a story's picture. */
-	var CREDIT = "Made with Raft Playground";
-	// www/export/story.ts
-	init_lit_html();
-	init_appearance();
-	init_text_size();
-	/** Bold letters are this much wider than plain ones. */
-	var BOLD$1 = 1.1;
-	/** Like `drawFigure`, with the texts around the panels. */
-	function drawStoryFile(plan, scene, moment, width) {
-		const drawing = drawFigure(plan, moment, width);
-		const around = [];
-		let y = 0;
-		function addText(text, look, size, measuredSize = size) {
-			if (text !== "") y += 6;
-			for (const line of wrapped(text, width - 24, measuredSize)) {
-				y += Math.round(1.35 * size);
-				around.push(b`<text class=${look} font-size=${size} x=${12} y=${y}>${line}</text>`);
-			}
-		}
-		function addLines(lines) {
-			if (lines.height === 0) return;
-			around.push(b`<g transform="translate(${12} ${y + 12})">${lines.svg}</g>`);
-			y += 12 + lines.height;
-		}
-		addText(scene.asked || moment.frame.title, "export-title", 20, 20 * BOLD$1);
-		if (plan.answer) addLines(plan.answer.draw(width - 24));
-		addText(scene.caption ?? "", "export-sentence", 15);
-		const deciding = decidingPanel(drawing.pictures.map(({ panel }) => panel), scene);
-		if (deciding?.caption) {
-			const inner = width - 24;
-			if (!scene.isPointed) addLines(drawCaption(deciding.caption, inner));
-			const parts = withoutEmptyLogs(picturesOf(deciding, usualShape(inner), plan.room));
-			addLines({
-				height: Math.max(0, ...parts.map(({ box }) => box.y + box.height)),
-				svg: b`${parts.map((one) => b`<g transform="translate(${one.box.x} ${one.box.y})">${one.svg}</g>`)}`
-			});
-			y += 12;
-			addText(labelOf$1(plan, "The whole story"), "export-title", 17);
-		}
-		const top = y + 6;
-		const pictures = drawing.pictures.map((one) => ({
-			...one,
-			box: {
-				...one.box,
-				y: one.box.y + top
-			}
-		}));
-		if (scene.isPointed) around.push(...panelAreas(pictures));
-		y = top + drawing.height - 12;
-		if (plan.answer) addLines(plan.answer.drawOthers(width - 24));
-		else if (plan.verdict) {
-			for (const { headline, explanation } of plan.verdict.rows) {
-				y += 6;
-				addText(headline, "export-title", 15, 15 * BOLD$1);
-				y -= 6;
-				addText(explanation, "export-sentence", 15);
-			}
-			addText(plan.verdict.summary, "export-sentence", 15);
-		}
-		addText(plan.verdict?.assumption ?? "", "export-caption", 13);
-		addText(footnotesOf(plan, scene, pictures).map(([sentence, term]) => labelOf$1(plan, sentence, term ? labelOf$1(plan, term) : "")).join(" "), "export-caption", 13);
-		y += 24;
-		around.push(b`<text class="export-caption" font-size="12" data-credit="" x=${12} y=${y}>${CREDIT}</text>`);
-		return {
-			...drawing,
-			pictures,
-			height: y + 12,
-			around
-		};
-	}
-	/** A rectangle of the background’s colour behind each panel, by which the preview of *Share* knows where the sender has clicked. */
-	function panelAreas(pictures) {
-		const parts = pictures.filter(({ name }) => name !== "legend" && name !== "rules");
-		return [...new Set(parts.map(({ panel }) => panel))].map((panel) => {
-			const boxes = parts.filter((one) => one.panel === panel).map(({ box }) => box);
-			const left = Math.min(...boxes.map(({ x }) => x));
-			const top = Math.min(...boxes.map(({ y }) => y));
-			const right = Math.max(...boxes.map(({ x, width }) => x + width));
-			const bottom = Math.max(...boxes.map(({ y, height }) => y + height));
-			return b`<rect class="paper" data-panel=${panel.caption?.mark} x=${left} y=${top} width=${right - left} height=${bottom - top} />`;
-		});
-	}
-	// www/export/figure.ts
-	init_lit_html();
-	init_text_size();
-	init_scene();
-	init_sentence();
-	var FONT_SIZE$4 = 17;
-	var DETAILS_SIZE = 15;
-	var LINE_HEIGHT$1 = 24;
-	function figureSentence({ plan, scene }, moment) {
-		if (hasPuzzle(scene)) return scene.task ?? "";
-		if (isTimeless(scene) && scene.narration !== "own") return "";
-		const { sentence } = panelsOf(plan, moment);
-		if (plan.pictures.includes("sequence") && plan.sentences.includes(sentence.text)) return "";
-		return withHeadline(sentence);
-	}
-	var sentenceLines = (text, width) => text.split("\n").flatMap((part) => balanced(part, width - 24, FONT_SIZE$4));
-	/** An SVG document. */
-	function figureSvg(renderer, ...request) {
-		const { template, texts } = figurePicture(...request);
-		return renderer.picture(template, texts);
-	}
-	/** The frames of an animation have `leastLines`, so that all get the same height. */
-	function figurePicture(figure, moment, width, leastLines) {
-		const { plan, scene } = figure;
-		const ui = {
-			...moment.ui,
-			isStill: leastLines === void 0
-		};
-		const story = plan.story && plan.form.kind === "stills" ? drawStoryFile(plan, scene, {
-			...moment,
-			ui
-		}, width) : null;
-		const { pictures, height, sentence } = story ?? drawFigure(plan, {
-			...moment,
-			ui
-		}, width);
-		const text = figureSentence(figure, moment);
-		const lines = sentenceLines(text, width);
-		const headlines = sentenceLines(text.split("\n")[0] ?? "", width).length;
-		const room = Math.max(lines.length, leastLines ?? 0) * LINE_HEIGHT$1;
-		const { isBad = false, colours = [] } = hasPuzzle(scene) ? {} : sentence;
-		const look = isBad ? "bad" : "";
-		const wholeHeight = Math.ceil(height + room + (room > 0 ? 12 : 0));
-		const template = b`<svg class="picture" width=${width} height=${wholeHeight}>${story?.around}
-    ${pictures.map(({ box, svg: picture }) => b`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
-    ${colouredLines(text, lines, colours).map((line, i) => b`<text class="export-sentence ${i < headlines ? look : "details"}" font-size=${i < headlines ? FONT_SIZE$4 : DETAILS_SIZE} x=${12} y=${height + FONT_SIZE$4 + i * LINE_HEIGHT$1}>${line}</text>`)}
-  </svg>`;
-		const title = scene.asked || publicTitle(moment.frame.title);
-		const ofPicture = plan.paintings.find((one) => one.description)?.description;
-		const hasPanels = plan.form.kind !== "run";
-		const summary = scene.alt || text.replace("\n", " ") || !hasPanels && ofPicture;
-		const shown = summary ? withAnnotations(summary, pictures) : inWords(pictures);
-		const description = [...(scene.alt ? [] : [plan.rulesOff && `${plan.rulesOff}.`, plan.answer?.text]).filter(Boolean), shown].join(" ");
-		return {
-			template,
-			texts: {
-				title: title || "Raft Playground",
-				description
-			},
-			height: wholeHeight
-		};
-	}
-	// www/figure/control-rows.ts
-	init_text_size();
-	/** The least widths, with the gap after each. style/figure.css has the same. */
-	var WIDTHS = {
-		icon: 44,
-		stops: 224,
-		whatIf: 104,
-		time: 128,
-		slider: 300,
-		buttonPadding: 36,
-		link: 180,
-		shortLink: 64
-	};
-	var BUTTON_FONT_SIZE = 13;
-	function arrangeControls({ toUs, hasStopButtons }, scene, room, hasUndo = false) {
-		const hasTime = hasPlayButton(scene) && !hasStopButtons && toUs !== null && scene.controls !== "none";
-		const plays = hasStopButtons ? movesByItself(scene) : hasPlayButton(scene);
-		const player = (hasStopButtons ? WIDTHS.stops : 0) + (plays ? WIDTHS.icon : 0) + (hasTime ? WIDTHS.time : 0);
-		const inputs = (scene.buttons ?? []).map(({ label }) => textWidth(label, BUTTON_FONT_SIZE) + WIDTHS.buttonPadding);
-		if (scene.slider) inputs.unshift(WIDTHS.slider);
-		const reset = hasInputs(scene) ? WIDTHS.icon * (hasUndo ? 2 : 1) : 0;
-		const together = inputs.reduce((sum, width) => sum + width, player + reset);
-		if (together === 0) return {
-			rows: 0,
-			hasInputsBelow: false,
-			hasShortLink: false
-		};
-		const isLoneSlider = scene.slider && inputs.length === 1 && player <= WIDTHS.icon;
-		if (together + WIDTHS.shortLink <= room || inputs.length === 0 || isLoneSlider) return {
-			rows: 1,
-			hasInputsBelow: false,
-			hasShortLink: together + (hasStopButtons && offersWhatIf(scene) ? WIDTHS.whatIf : 0) + (hasTime ? WIDTHS.time : 0) + WIDTHS.link > room
-		};
-		if (player === 0) return {
-			rows: rowCount([...inputs, reset + WIDTHS.shortLink], room),
-			hasInputsBelow: false,
-			hasShortLink: true
-		};
-		const hasShortLink = player + reset + WIDTHS.link > room;
-		return {
-			rows: 1 + rowCount(inputs, room),
-			hasInputsBelow: true,
-			hasShortLink
-		};
-	}
-	function rowCount(widths, room) {
-		let [rows, left] = [0, 0];
-		for (const width of widths) {
-			if (width > left) [rows, left] = [rows + 1, room];
-			left -= width;
-		}
-		return rows;
-	}
-	/** The smallest text of a picture has 11 px. */
-	var ZOOM$1 = 1.1;
-	/** From this width on, the logs stand beside the cluster. All lengths here are before `ZOOM`. */
-	var WIDE$2 = 440;
-	/** The most that each picture below the first row gets. Nine logs then have one line each. */
-	var LOWER_HEIGHT = 190;
-	var LEAST_FIRST_ROW = 160;
-	/** The first row has room for a partition, which the reader may add. */
-	function usualFirstRow({ frame }, width) {
-		const { length } = frame.servers;
-		if (length <= 3) return 200;
-		return (width >= WIDE$2 ? 250 : 220) + (length > 5 ? 30 : 0);
-	}
-	/** With less, the logs would use smaller type. */
-	var leastForLogs = ({ frame }) => Math.min(LOWER_HEIGHT, 30 + 20 * frame.servers.length);
-	/** With the gap to the next picture. */
-	var bottomOf = (pictures) => Math.max(0, ...pictures.map(({ box }) => box.y + box.height + 12));
-	/** The lower rows take what they need, and the first one gets the rest of `height`. */
-	function place(panel, width, room, height) {
-		const shape = {
-			width,
-			isWide: width >= WIDE$2
-		};
-		const [first = [], ...others] = rowsOf$4(panel.paintings, shape.isWide);
-		const draw = (paintings, most) => picturesOf({
-			...panel,
-			paintings
-		}, shape, {
-			...room,
-			height: most
-		});
-		let lower = draw(others.flat(), LOWER_HEIGHT);
-		let upperHeight = usualFirstRow(room, width);
-		if (height !== null) {
-			const missing = upperHeight + bottomOf(lower) - height;
-			const highest = Math.max(0, ...lower.map(({ box }) => box.height));
-			if (missing > 0) lower = draw(others.flat(), Math.max(leastForLogs(room), Math.floor(highest - missing / 2)));
-			upperHeight = Math.max(LEAST_FIRST_ROW, height - bottomOf(lower));
-		}
-		const upper = draw(first, upperHeight);
-		const top = bottomOf(upper);
-		return [...upper, ...lower.map((one) => ({
-			...one,
-			box: {
-				...one.box,
-				y: top + one.box.y
-			}
-		}))];
-	}
-	/** `width` and `height` are in the page's pixels. Without a height, the pictures take their usual one. */
-	function drawPlayable(plan, moment, width, height) {
-		const drawnWidth = Math.floor(width / ZOOM$1) + 24;
-		return {
-			...drawFigure(plan, moment, drawnWidth, { place: (panel, inner, top) => place(panel, inner, plan.room, height && Math.floor(height / 1.1) - top) }),
-			drawnWidth
-		};
-	}
-	/** In the page's pixels. */
-	var heightOf$1 = ({ height }) => Math.ceil(ZOOM$1 * (height - 24));
-	var usualHeights = memo();
-	/** In the page's pixels. A reader's changes keep the plan's `room`, and so this height. */
-	var usualHeight = (plan, moment, width) => usualHeights(plan.room, [width], () => heightOf$1(drawPlayable(plan, moment, width, null)));
-	// www/figure/puzzle-height.ts
-	init_text_size();
-	/** A position is drawn smaller and then enlarged, so that its labels of 11 px get 12. */
-	var POSITION_ZOOM = 1.1;
-	var TASK = {
-		size: 17,
-		line: 23,
-		margins: 32
-	};
-	var GOAL_LINE = 26;
-	/** The rest of the card, the sentence, and the moves with room for a choice of servers or a hint. All of them wrap in a narrow column. */
-	var REST = [
-		{
-			below: 330,
-			height: 450
-		},
-		{
-			below: 440,
-			height: 400
-		},
-		{
-			below: 620,
-			height: 350
-		},
-		{
-			below: 1e400,
-			height: 320
-		}
-	];
-	/** `width` is that of the figure's content. */
-	function besidesPosition({ task, goal }, width, { hasCard }) {
-		const taskLines = Math.max(1, wrapped(task ?? "", width - TASK.margins, TASK.size).length);
-		const goalLines = (goal ?? "").split(/ (?:and|then) /).length;
-		const rest = REST.find(({ below }) => width < below)?.height ?? 0;
-		return taskLines * TASK.line + goalLines * GOAL_LINE + rest + (hasCard ? 24 : 0);
-	}
-	// www/figure/reserved-height.ts
-	init_text_size();
-	init_scene();
-	/** The estimates of text-size.ts are for a wide font. A usual one has this share of that width. */
-	var USUAL_FONT = .9;
-	/** The legend of a `playable` figure has two lines on a phone. */
-	var LEGEND_HEIGHTS = {
-		wide: 26,
-		narrow: 46
-	};
-	/** The height of the whole element, with its sentence, controls and link. */
-	function elementHeight(plan, moment, scene, width, surroundings = PLAIN_PAGE) {
-		const room = contentWidth(width, surroundings);
-		const ownLines = sentencesBelow(plan).map((text) => wrapped(text, room, USUAL_FONT * surroundings.textSize).length);
-		const lines = Math.max(automaticLines(scene, width, plan.headings.length > 0), ...ownLines);
-		if (scene.isPlayable) {
-			const legend = scene.hide?.includes("legend") ? 0 : LEGEND_HEIGHTS[width < 560 ? "narrow" : "wide"];
-			return Math.ceil(usualHeight(plan, moment, room) + legend + besidesPictures(lines, 2, surroundings));
-		}
-		const { drawnWidth, zoom } = pictureScale(width, surroundings, leastDrawnWidth(plan, width));
-		const { height, hasTabs, pictureTabs } = drawFigure(plan, moment, drawnWidth, hasControls(scene) ? { tab: 0 } : {});
-		const pictures = zoom * (height - 24) + (hasTabs || pictureTabs ? HEIGHTS$2.tabs : 0);
-		if (hasPuzzle(scene)) return Math.ceil(POSITION_ZOOM * pictures + besidesPosition(scene, room, surroundings));
-		return Math.ceil(pictures + besidesPictures(lines, arrangeControls(plan, scene, room).rows, surroundings));
-	}
-	// www/export/live-picture.ts
-	init_lit_html();
-	init_scenario();
-	/** An SVG document. `figure` may be planned as a still; the room is that of the controls which its author has chosen. */
-	function livePictureSvg(renderer, figure, moment, width, scenario) {
-		if (figure.scene.story) return figureSvg(renderer, figure, moment, width);
-		const scene = {
-			...figure.scene,
-			controls: figure.scene.statedControls ?? "play"
-		};
-		const plan = {
-			...figure.plan,
-			hasStopButtons: hasStopButtons(scene, hasSteps(scenario))
-		};
-		const { drawnWidth } = pictureScale(width, PLAIN_PAGE);
-		const scale = width / drawnWidth;
-		const { template, texts, height: ownHeight } = figurePicture(figure, moment, drawnWidth);
-		const height = Math.max(Math.ceil(scale * ownHeight), elementHeight(plan, moment, scene, width));
-		const scaled = b`<g transform="scale(${scale.toFixed(4)})">${template}</g>`;
-		return renderer.picture(b`<svg class="picture" width=${width} height=${height}>${scaled}</svg>`, texts);
-	}
 	// www/diagrams/logs/details.ts
 	init_lit_html();
 	init_geometry();
@@ -22101,191 +22354,6 @@ ${[...lines, ...below].join("\n")}
 			text: "sends a snapshot first"
 		}
 	};
-	// www/explain/ways-to-read.ts
-	var WAYS_TO_READ, WAYS, wayName;
-	var init_ways_to_read = __esmMin((() => {
-		WAYS_TO_READ = {
-			stale: {
-				name: "Any server",
-				how: "answers at once",
-				isSafe: false,
-				explainedIn: "stale-read"
-			},
-			"leader-local": {
-				name: "Leader alone",
-				how: "thinks it is leader",
-				isSafe: false,
-				explainedIn: "read-round"
-			},
-			lease: {
-				name: "Lease",
-				how: "trusts its clock",
-				isSafe: true,
-				explainedIn: "lease-drift"
-			},
-			"read-index": {
-				name: "ReadIndex",
-				how: "asks a majority first",
-				isSafe: true,
-				explainedIn: "how-reads-work"
-			},
-			log: {
-				name: "Through the log",
-				how: "commits the read",
-				isSafe: true,
-				explainedIn: "how-reads-work"
-			}
-		};
-		/** The ways, those with the weakest guarantee first. */
-		WAYS = Object.keys(WAYS_TO_READ);
-		/** The name of a way that the engine gives as a word. Any other word stays as it is. */
-		wayName = (word) => WAYS_TO_READ[word]?.name ?? word;
-	}));
-	// www/diagrams/read-latencies.ts
-	init_lit_html();
-	init_format();
-	init_ways_to_read();
-	init_geometry();
-	/** The columns of the comparison: heading, explanation and formatted value. */
-	var COLUMNS = [
-		[
-			"answered",
-			"The percentage of reads that were answered",
-			({ reads }) => percentage(reads.ok, reads.asked)
-		],
-		[
-			"p50",
-			"Half of the answered reads took at most this long",
-			({ reads }) => formatLatency(reads.p50Us)
-		],
-		[
-			"p99",
-			"99 % of the answered reads took at most this long. Requires at least 100 reads",
-			({ reads }) => formatLatency(reads.p99Us)
-		],
-		[
-			"msgs",
-			"Additional messages per read, compared with the same run without reads. Known at the end of the run",
-			({ messagesPerRead: n }) => n === null ? "–" : n.toFixed(1)
-		]
-	];
-	/** Whether a mode's writes and reads are linearizable. It gets no tick for a lucky run, or for a run in which it answered nothing. */
-	function modeVerdict(way) {
-		const { reads, stale, linearizable, promises } = way;
-		if (reads.asked === 0) return [
-			"",
-			"",
-			"–"
-		];
-		if (stale > 0) return [
-			"bad",
-			"✗",
-			`${stale} stale`
-		];
-		if (linearizable === "no") return [
-			"bad",
-			"✗",
-			"not linearizable"
-		];
-		if (reads.ok === 0) return [
-			"",
-			"",
-			"no answer"
-		];
-		if (linearizable !== "yes") return [
-			"",
-			"?",
-			"unknown"
-		];
-		return promises ? [
-			"good",
-			"✓",
-			"linearizable"
-		] : [
-			"",
-			"",
-			"no guarantee"
-		];
-	}
-	/** The end of the histogram bin that begins at `us`. There are eight bins per doubling. */
-	var binEnd = (us) => us + Math.max(1, 2 ** (Math.floor(Math.log2(Math.max(1, us))) - 3));
-	function latencyAxis(ways) {
-		const times = ways.flatMap(({ took }) => took.map(([us]) => us));
-		const from = Math.max(1, (times.length > 0 ? Math.min(...times) : 1e3) * .8);
-		const to = Math.max(from * 10, ...times.map((us) => binEnd(us) * 1.1));
-		const span = Math.log(to / from);
-		return {
-			from,
-			to,
-			x: (us) => clamp$1(Math.log(Math.max(us, 1) / from) / span, 0, 1),
-			us: (x) => Math.round(from * Math.exp(clamp$1(x, 0, 1) * span))
-		};
-	}
-	/** The least distance between two labels, as a share of the axis. */
-	var MIN_LABEL_DISTANCE = .36;
-	/** A histogram of latencies, with a line at the median and a shorter line at the 99th percentile. */
-	function histogram({ took, reads }, axis, pointUs) {
-		const highest = Math.max(1, ...took.map(([, count]) => count));
-		const x = (us) => round$1(axis.x(us) * 200);
-		const bars = took.map(([us, count]) => {
-			const [left, right] = [x(us), Math.max(x(binEnd(us)), x(us) + .8)];
-			return `M${left} 18V${round$1(16 - count / highest * 13)}H${right}V18z`;
-		});
-		const line = (us, look, from) => us === null ? A$1 : b`<path class=${look} d="M${x(us)} ${from}V${18}" />`;
-		return b`<path class="base" d="M0 ${17.5}H200" /><path class="hill" d=${bars.join("")} />
-    ${line(reads.p50Us, "p50", 0)}${line(reads.p99Us, "p99", 8)}${line(pointUs, "point", 0)}`;
-	}
-	/** The whole comparison as one picture, for export. If the runs are not over yet, it says how far they have come. */
-	function readComparisonPicture({ ways, atUs, endUs, warning }) {
-		const axis = latencyAxis(ways);
-		const [pitch, top, left, axisWidth] = [
-			30,
-			34,
-			406,
-			400
-		];
-		/** The x coordinates of the columns: read mode, figures, verdict. */
-		const columns = [
-			14,
-			134,
-			206,
-			252,
-			300
-		];
-		const shown = COLUMNS.slice(0, columns.length - 2);
-		const textRow = (y, texts, look) => texts.map((one, n) => b`<text class=${n === 0 ? look : "caption start"} x=${columns[n]} y=${y}>${one}</text>`);
-		const verdict = (way) => modeVerdict(way).slice(1).join(" ").trim();
-		const row = (way, i) => {
-			const y = top + pitch * i;
-			return b`${textRow(y + 20, [
-				wayName(way.mode),
-				...shown.map(([, , format]) => format(way)),
-				verdict(way)
-			], "export-text start")}
-      <g class="hills" transform="translate(${left} ${y}) scale(${axisWidth / 200} ${(pitch - 6) / 18})">${histogram(way, axis, null)}</g>`;
-		};
-		const marks = axisMarks(axis).map((us) => b`<text class="caption" x=${round$1(left + axis.x(us) * axisWidth)} y=${top - 12}>${duration(us)}</text>`);
-		const bottom = top + pitch * ways.length;
-		return b`<svg class="picture" width=${left + axisWidth + 16} height=${bottom + (warning === null ? 8 : pitch)}>
-    ${textRow(top - 12, [
-			atUs < endUs ? `to ${time(atUs)}` : "reads",
-			...shown.map(([heading]) => heading),
-			"verdict"
-		], "caption start")}${marks}${ways.map(row)}${warning === null ? A$1 : textRow(bottom + 18, [warning], "caption start")}</svg>`;
-	}
-	/** Round times for the axis, far enough apart for their labels. */
-	function axisMarks(axis) {
-		const marks = [];
-		for (let power = 1; power < axis.to; power *= 10) for (const us of [
-			power,
-			2 * power,
-			5 * power
-		]) if (us >= axis.from && axis.x(us) - axis.x(marks.at(-1) ?? 0) >= (marks.length && MIN_LABEL_DISTANCE) && us <= axis.to) marks.push(us);
-		return marks;
-	}
-	var percentage = (part, whole) => whole === 0 ? "–" : `${(100 * part / whole).toFixed(part === whole || part === 0 ? 0 : 1)} %`;
-	/** Formats a latency in ms. */
-	var formatLatency = (us) => us === null ? "–" : us >= 99950 ? String(Math.round(us / 1e3)) : (us / 1e3).toFixed(1);
 	// www/diagrams/space-time/arrows.ts
 	init_lit_html();
 	init_engine();
@@ -22779,7 +22847,7 @@ ${[...lines, ...below].join("\n")}
 			up: (event) => onUp(event, context),
 			wheel: (event) => onWheel(event, context),
 			/** Zooms in at a double click, or out with Shift. */
-			twice: (event) => zoom$2(event.shiftKey ? 2 : .5, usAt(layout.scale, localPoint(event).x), context)
+			twice: (event) => zoom$1(event.shiftKey ? 2 : .5, usAt(layout.scale, localPoint(event).x), context)
 		};
 	};
 	var onScrub = (event, context) => {
@@ -22854,7 +22922,7 @@ ${[...lines, ...below].join("\n")}
 		const deltaX = event.shiftKey ? event.deltaX + event.deltaY : event.deltaX;
 		if (event.ctrlKey || event.metaKey) {
 			const delta = Math.max(-60, Math.min(60, event.deltaY));
-			zoom$2(Math.exp(delta * .01), usAt(layout.scale, localPoint(event).x), context);
+			zoom$1(Math.exp(delta * .01), usAt(layout.scale, localPoint(event).x), context);
 		} else if (Math.abs(deltaX) > Math.abs(event.shiftKey ? 0 : event.deltaY)) pan(deltaX * (ui.window.toUs - ui.window.fromUs) / (layout.scale.right - layout.scale.left), context);
 		else return;
 		event.preventDefault();
@@ -22881,7 +22949,7 @@ ${[...lines, ...below].join("\n")}
 		fromUs: ui.window.fromUs + shiftUs,
 		toUs: ui.window.toUs + shiftUs
 	});
-	var zoom$2 = (factor, aroundUs, { ui, dispatch }) => dispatch({
+	var zoom$1 = (factor, aroundUs, { ui, dispatch }) => dispatch({
 		type: "windowMoved",
 		...zoomWindow(ui.window, factor, aroundUs)
 	});
@@ -22917,9 +22985,9 @@ ${[...lines, ...below].join("\n")}
 		End: ({ context }) => scrubTo(context.data.frame.endUs, context),
 		PageUp: ({ context, windowLength }) => pan(-windowLength / 2, context),
 		PageDown: ({ context, windowLength }) => pan(windowLength / 2, context),
-		"+": ({ context, atUs }) => zoom$2(.8, atUs, context),
-		"=": ({ context, atUs }) => zoom$2(.8, atUs, context),
-		"-": ({ context, atUs }) => zoom$2(1.25, atUs, context)
+		"+": ({ context, atUs }) => zoom$1(.8, atUs, context),
+		"=": ({ context, atUs }) => zoom$1(.8, atUs, context),
+		"-": ({ context, atUs }) => zoom$1(1.25, atUs, context)
 	};
 	/** The message whose arrow is nearest to a point, if one is within reach of a finger. */
 	var arrowAtPoint = (x, y, { arrows: rows, frame }, layout, reach = 8) => {
@@ -23378,9 +23446,9 @@ ${[...lines, ...below].join("\n")}
 		} : span);
 	};
 	// www/diagrams/timeline/words.ts
+	init_phrase();
 	init_format();
 	init_operation();
-	init_phrase();
 	init_appearance();
 	init_text_size();
 	/** A role with its term, as far as the author shows them. */
@@ -24029,8 +24097,8 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/space-time/space-time.ts
 	init_lit_html();
 	init_guard();
-	init_format();
 	init_t();
+	init_format();
 	init_appearance();
 	init_geometry();
 	init_large_clusters();
@@ -24303,8 +24371,8 @@ ${[...lines, ...below].join("\n")}
     ${text ? b`<text x=${round$1(middle)} y=${baseline(box, fontSize)} font-size=${fontSize}>${text}</text>` : A$1}
   </g>`;
 	}
-	// www/explain/switch-labels.ts
-	var SWITCH_LABELS, LABELS$1, switchLabel;
+	// www/run/explain/switch-labels.ts
+	var SWITCH_LABELS, LABELS, switchLabel;
 	var init_switch_labels = __esmMin((() => {
 		SWITCH_LABELS = {
 			"up-to-date-vote": "Vote only for an up-to-date log",
@@ -24362,10 +24430,50 @@ ${[...lines, ...below].join("\n")}
 			"transfer-aborts": "Cancel a slow transfer",
 			"client-session": "Apply a repeated command once"
 		};
-		LABELS$1 = SWITCH_LABELS;
-		switchLabel = (rule) => LABELS$1[rule] ?? rule;
+		LABELS = SWITCH_LABELS;
+		switchLabel = (rule) => LABELS[rule] ?? rule;
 	}));
-	// www/explain/setting-text.ts
+	// www/run/explain/ways-to-read.ts
+	var WAYS_TO_READ, WAYS, wayName;
+	var init_ways_to_read = __esmMin((() => {
+		WAYS_TO_READ = {
+			stale: {
+				name: "Any server",
+				how: "answers at once",
+				isSafe: false,
+				explainedIn: "stale-read"
+			},
+			"leader-local": {
+				name: "Leader alone",
+				how: "thinks it is leader",
+				isSafe: false,
+				explainedIn: "read-round"
+			},
+			lease: {
+				name: "Lease",
+				how: "trusts its clock",
+				isSafe: true,
+				explainedIn: "lease-drift"
+			},
+			"read-index": {
+				name: "ReadIndex",
+				how: "asks a majority first",
+				isSafe: true,
+				explainedIn: "how-reads-work"
+			},
+			log: {
+				name: "Through the log",
+				how: "commits the read",
+				isSafe: true,
+				explainedIn: "how-reads-work"
+			}
+		};
+		/** The ways, those with the weakest guarantee first. */
+		WAYS = Object.keys(WAYS_TO_READ);
+		/** The name of a way that the engine gives as a word. Any other word stays as it is. */
+		wayName = (word) => WAYS_TO_READ[word]?.name ?? word;
+	}));
+	// www/run/explain/setting-text.ts
 	/** `line` is a change as the trace has it, such as `drift S1 5000ppm` or `off one-vote`. */
 	function changeIn(line) {
 		const [name = "", ...words] = line.split(" ");
@@ -24457,7 +24565,7 @@ ${[...lines, ...below].join("\n")}
 		};
 		/** The name of a setting within a sentence. */
 		settingName = (name) => TITLES[name] ?? name.replaceAll("-", " ");
-		/** The label of that name. state/figure/wording.ts and state/chinese.ts translate it. */
+		/** The label of that name. stage/state/wording.ts and stage/state/chinese.ts translate it. */
 		settingLabel = (name) => `${settingName(name)}|setting`;
 		SCOPE = /^S\d+$|->/;
 		isLink = (scope) => scope.includes("->");
@@ -24472,10 +24580,10 @@ ${[...lines, ...below].join("\n")}
 		settingNote = (change) => phraseOf("# #", subjectOf$3(change), valueWords(change));
 	}));
 	// www/diagrams/timeline/faults.ts
+	init_phrase();
+	init_settings$2();
 	init_phrases();
 	init_setting_text();
-	init_settings$2();
-	init_phrase();
 	init_appearance();
 	function isolationTexts(ui, servers) {
 		const names = servers.map((id) => nameOf$1(ui, id));
@@ -25608,7 +25716,152 @@ ${[...lines, ...below].join("\n")}
 			height
 		};
 	}
-	// www/export/picture.ts
+	// www/features/reads/latency-diagram.ts
+	init_lit_html();
+	init_geometry();
+	init_format();
+	init_ways_to_read();
+	/** The columns of the comparison: heading, explanation and formatted value. */
+	var COLUMNS = [
+		[
+			"answered",
+			"The percentage of reads that were answered",
+			({ reads }) => percentage(reads.ok, reads.asked)
+		],
+		[
+			"p50",
+			"Half of the answered reads took at most this long",
+			({ reads }) => formatLatency(reads.p50Us)
+		],
+		[
+			"p99",
+			"99 % of the answered reads took at most this long. Requires at least 100 reads",
+			({ reads }) => formatLatency(reads.p99Us)
+		],
+		[
+			"msgs",
+			"Additional messages per read, compared with the same run without reads. Known at the end of the run",
+			({ messagesPerRead: n }) => n === null ? "–" : n.toFixed(1)
+		]
+	];
+	/** Whether a mode's writes and reads are linearizable. It gets no tick for a lucky run, or for a run in which it answered nothing. */
+	function modeVerdict(way) {
+		const { reads, stale, linearizable, promises } = way;
+		if (reads.asked === 0) return [
+			"",
+			"",
+			"–"
+		];
+		if (stale > 0) return [
+			"bad",
+			"✗",
+			`${stale} stale`
+		];
+		if (linearizable === "no") return [
+			"bad",
+			"✗",
+			"not linearizable"
+		];
+		if (reads.ok === 0) return [
+			"",
+			"",
+			"no answer"
+		];
+		if (linearizable !== "yes") return [
+			"",
+			"?",
+			"unknown"
+		];
+		return promises ? [
+			"good",
+			"✓",
+			"linearizable"
+		] : [
+			"",
+			"",
+			"no guarantee"
+		];
+	}
+	/** The end of the histogram bin that begins at `us`. There are eight bins per doubling. */
+	var binEnd = (us) => us + Math.max(1, 2 ** (Math.floor(Math.log2(Math.max(1, us))) - 3));
+	function latencyAxis(ways) {
+		const times = ways.flatMap(({ took }) => took.map(([us]) => us));
+		const from = Math.max(1, (times.length > 0 ? Math.min(...times) : 1e3) * .8);
+		const to = Math.max(from * 10, ...times.map((us) => binEnd(us) * 1.1));
+		const span = Math.log(to / from);
+		return {
+			from,
+			to,
+			x: (us) => clamp$1(Math.log(Math.max(us, 1) / from) / span, 0, 1),
+			us: (x) => Math.round(from * Math.exp(clamp$1(x, 0, 1) * span))
+		};
+	}
+	/** The least distance between two labels, as a share of the axis. */
+	var MIN_LABEL_DISTANCE = .36;
+	/** A histogram of latencies, with a line at the median and a shorter line at the 99th percentile. */
+	function histogram({ took, reads }, axis, pointUs) {
+		const highest = Math.max(1, ...took.map(([, count]) => count));
+		const x = (us) => round$1(axis.x(us) * 200);
+		const bars = took.map(([us, count]) => {
+			const [left, right] = [x(us), Math.max(x(binEnd(us)), x(us) + .8)];
+			return `M${left} 18V${round$1(16 - count / highest * 13)}H${right}V18z`;
+		});
+		const line = (us, look, from) => us === null ? A$1 : b`<path class=${look} d="M${x(us)} ${from}V${18}" />`;
+		return b`<path class="base" d="M0 ${17.5}H200" /><path class="hill" d=${bars.join("")} />
+    ${line(reads.p50Us, "p50", 0)}${line(reads.p99Us, "p99", 8)}${line(pointUs, "point", 0)}`;
+	}
+	/** The whole comparison as one picture, for export. If the runs are not over yet, it says how far they have come. */
+	function readComparisonPicture({ ways, atUs, endUs, warning }) {
+		const axis = latencyAxis(ways);
+		const [pitch, top, left, axisWidth] = [
+			30,
+			34,
+			406,
+			400
+		];
+		/** The x coordinates of the columns: read mode, figures, verdict. */
+		const columns = [
+			14,
+			134,
+			206,
+			252,
+			300
+		];
+		const shown = COLUMNS.slice(0, columns.length - 2);
+		const textRow = (y, texts, look) => texts.map((one, n) => b`<text class=${n === 0 ? look : "caption start"} x=${columns[n]} y=${y}>${one}</text>`);
+		const verdict = (way) => modeVerdict(way).slice(1).join(" ").trim();
+		const row = (way, i) => {
+			const y = top + pitch * i;
+			return b`${textRow(y + 20, [
+				wayName(way.mode),
+				...shown.map(([, , format]) => format(way)),
+				verdict(way)
+			], "export-text start")}
+      <g class="hills" transform="translate(${left} ${y}) scale(${axisWidth / 200} ${(pitch - 6) / 18})">${histogram(way, axis, null)}</g>`;
+		};
+		const marks = axisMarks(axis).map((us) => b`<text class="caption" x=${round$1(left + axis.x(us) * axisWidth)} y=${top - 12}>${duration(us)}</text>`);
+		const bottom = top + pitch * ways.length;
+		return b`<svg class="picture" width=${left + axisWidth + 16} height=${bottom + (warning === null ? 8 : pitch)}>
+    ${textRow(top - 12, [
+			atUs < endUs ? `to ${time(atUs)}` : "reads",
+			...shown.map(([heading]) => heading),
+			"verdict"
+		], "caption start")}${marks}${ways.map(row)}${warning === null ? A$1 : textRow(bottom + 18, [warning], "caption start")}</svg>`;
+	}
+	/** Round times for the axis, far enough apart for their labels. */
+	function axisMarks(axis) {
+		const marks = [];
+		for (let power = 1; power < axis.to; power *= 10) for (const us of [
+			power,
+			2 * power,
+			5 * power
+		]) if (us >= axis.from && axis.x(us) - axis.x(marks.at(-1) ?? 0) >= (marks.length && MIN_LABEL_DISTANCE) && us <= axis.to) marks.push(us);
+		return marks;
+	}
+	var percentage = (part, whole) => whole === 0 ? "–" : `${(100 * part / whole).toFixed(part === whole || part === 0 ? 0 : 1)} %`;
+	/** Formats a latency in ms. */
+	var formatLatency = (us) => us === null ? "–" : us >= 99950 ? String(Math.round(us / 1e3)) : (us / 1e3).toFixed(1);
+	// www/features/share/export/picture.ts
 	init_lit_html();
 	init_appearance();
 	init_large_clusters();
@@ -25634,7 +25887,7 @@ ${[...lines, ...below].join("\n")}
 		}
 	};
 	var ignoreInput = () => {};
-	/** These are not the pictures of pictures/table.ts: there, `logs`, `reads` and `terms` name other diagrams. */
+	/** These are not the pictures of features/figures/pictures/table.ts: there, `logs`, `reads` and `terms` name other diagrams. */
 	var EXPORTED_VIEWS = {
 		cluster: {
 			title: "Cluster",
@@ -25709,86 +25962,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** The part of the run that a comparison covers so far. */
 	var comparedRange = ({ table, running }) => running && table !== null ? `the run so far, to ${time(table.atUs)}` : "the whole run";
-	// www/scene/figure-link.ts
-	init_server_names();
-	init_fields();
-	init_scene();
-	var { pictures, controls, theme, caption, alt, source, asked: asked$1, answers, answeredUs, isBrief, deciding, isPointed, ruleEvent, comment, atUs, playing, speed, window: zoom$1, logFrom, selection } = FIELDS.common;
-	/** The fields that belong in a figure's text. Others, such as an open dialog, describe somebody's screen. */
-	var TEXT_FIELDS = [
-		pictures,
-		...Object.values(FIELDS.figure),
-		FIELDS.play.read,
-		...Object.values(FIELDS.puzzle),
-		...[
-			atUs,
-			playing,
-			speed,
-			controls,
-			theme,
-			caption,
-			alt,
-			source,
-			zoom$1,
-			logFrom,
-			selection
-		],
-		...[
-			asked$1,
-			answers,
-			answeredUs,
-			isBrief,
-			deciding,
-			isPointed,
-			ruleEvent,
-			comment
-		]
-	];
-	/** The text of a figure whose fields come from a link or from attributes. Invalid fields are left out. */
-	function figureTextOf(scenario, fields) {
-		const valid = /* @__PURE__ */ new Map();
-		const names = likelyNames(scenario);
-		for (const { name, format } of TEXT_FIELDS) {
-			const value = fields.get(name);
-			if (value !== void 0 && format.read(value, names) !== void 0) valid.set(name, value);
-		}
-		return asFigureText(scenario, valid);
-	}
-	// www/export/published.ts
-	init_engine$1();
-	init_scenario();
-	init_scene();
-	/** Makes an SVG carry the canonical text of its run, with these fields. */
-	function withTextOfRun(svg, session, fields = /* @__PURE__ */ new Map()) {
-		const scenario = session.scenario();
-		const scene = withDefaults(readScene(fields, scenario.names).stated);
-		try {
-			return withText(svg, figureTextOf(editScenario(session.text(), publishingChanges(scenario, scene)), fields));
-		} catch (thrown) {
-			if (isRefusal$1(thrown)) return svg;
-			throw thrown;
-		}
-	}
-	/** Leaves out the `expect` lines and the sentences that readers never notice. */
-	function publishingChanges(scenario, scene) {
-		if (hasSteps(scenario)) return { expects: "visible" };
-		const isSentence = ({ command }) => command.type === "say";
-		const shown = new Set(shownSentences(scenario.script.filter(isSentence), scene));
-		const script = scenario.script.filter((timed) => !isSentence(timed) || shown.has(timed));
-		return script.length < scenario.script.length ? {
-			expects: [],
-			script
-		} : { expects: [] };
-	}
-	function shownSentences(sentences, scene) {
-		const { narration, clip, storyboard, story, pictures } = scene;
-		if (storyboard || story || pictures?.includes("arrows")) return sentences;
-		if (narration === "none") return [];
-		if (!clip) return sentences;
-		const first = Math.max(0, sentences.findLastIndex(({ atUs }) => atUs <= clip.fromUs));
-		return sentences.slice(first).filter(({ atUs }) => atUs <= clip.toUs || hasInputs(scene));
-	}
-	// www/export/headless/elements.ts
+	// www/embed/headless/elements.ts
 	init_lit_html();
 	init_directive();
 	/** An element of a drawn diagram. */
@@ -25881,6 +26055,22 @@ ${[...lines, ...below].join("\n")}
 		const { _$litDirective$: Class, values } = value;
 		return resolved(new Class({ type }).render(...values), type);
 	}
+	// www/base/style/tokens.css?inline
+	var tokens_default = ":host, :root {\n  color-scheme: light dark;\n  --sans: system-ui, -apple-system, \"Segoe UI\", Roboto, \"Helvetica Neue\", Arial, sans-serif;\n  --font: var(--sans);\n  --mono: ui-monospace, SFMono-Regular, Menlo, Consolas, \"DejaVu Sans Mono\", monospace;\n  --size-small: 12px;\n  --size: 13.5px;\n  --size-large: 16px;\n  --radius: 10px;\n  --radius-small: 6px;\n  --gap: 12px;\n  --page: light-dark(#f7f6f2, #151619);\n  --paper: light-dark(#fff, #1e2024);\n  --card: var(--paper);\n  --quiet: light-dark(#f3f2ed, #282a2f);\n  --quiet-hover: light-dark(#e9e7e0, #33363c);\n  --line: light-dark(#e7e5de, #32353b);\n  --line-strong: light-dark(#c4c1b7, #555961);\n  --ink: light-dark(#1f1e1b, #eceae4);\n  --ink-soft: light-dark(#57554e, #b4b2ab);\n  --ink-faint: light-dark(#6a675f, #9c9a93);\n  --accent: light-dark(#1f5fbf, #86b4ff);\n  --main: var(--ink);\n  --on-accent: light-dark(#fff, #10131a);\n  --accent-soft: light-dark(#e8effb, #22314b);\n  --good: light-dark(#1b6e3c, #7fd69b);\n  --good-soft: light-dark(#e4f3e9, #1d3526);\n  --bad: light-dark(#b3261e, #ff9d94);\n  --bad-soft: light-dark(#fbe8e6, #43211f);\n  --warn: light-dark(#9a4300, #ffb169);\n  --warn-soft: light-dark(#fdf0e1, #3b2914);\n  --cut: light-dark(#bd4a00, #ff9d4d);\n  --shade: 0 1px 2px light-dark(#2823140f, #0000004d);\n  --shade-high: 0 8px 30px light-dark(#2823142e, #0000008c);\n}\n\n:host([theme=\"light\"]) {\n  color-scheme: light;\n}\n\n:host([theme=\"dark\"]) {\n  color-scheme: dark;\n}\n";
+	// www/diagrams/style/cluster.css?inline
+	var cluster_default$1 = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed :is(.role, .bolt) {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .slow, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .slow, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk:is(.stalls, .slow) .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n";
+	// www/diagrams/style/figure-lettering.css?inline
+	var figure_lettering_default = ".lettering text, .readouts text {\n  unicode-bidi: plaintext;\n}\n\n.lettering .case-heading {\n  fill: var(--ink);\n  font-size: 15px;\n  font-weight: 650;\n}\n\n.lettering .disabled-rules {\n  fill: var(--warn);\n  font-size: 14px;\n  font-weight: 600;\n}\n\n.lettering .still-caption {\n  fill: var(--ink);\n  font-size: 15px;\n}\n\n.lettering .case-bar {\n  fill: var(--line-strong);\n}\n\n.lettering .is-safe {\n  fill: var(--good);\n}\n\n.lettering .is-violated {\n  fill: var(--bad);\n}\n\n.lettering .still-disc {\n  fill: var(--line);\n}\n\n.lettering .still-mark {\n  fill: var(--ink);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.readouts .readout-value {\n  fill: var(--ink);\n  text-anchor: end;\n  font-size: 28px;\n  font-weight: 700;\n}\n\n.readouts .readout-label {\n  fill: var(--ink-soft);\n  font-size: 15px;\n}\n\n.lettering text.middle, .readouts text.middle {\n  text-anchor: middle;\n}\n\n.picture .change-edge {\n  fill: none;\n  stroke: light-dark(#d4a92a, #b39838);\n  stroke-width: 2px;\n}\n\n.picture .change-plate {\n  fill: light-dark(#fff8dc, #332e1a);\n}\n\n.picture .change-plate.is-slim {\n  fill: light-dark(#ffdf6b, #8a7424);\n}\n";
+	// www/diagrams/style/logs.css?inline
+	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .count, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .content.prose {\n  font-family: inherit;\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .bolt {\n  fill: var(--bad);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term-line);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .settled .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .settled text {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .settled .term-divider {\n  stroke: var(--term-line);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .strike {\n  stroke: var(--bad);\n  stroke-width: 1.3px;\n  stroke-linecap: round;\n}\n\nsvg.logs .harmless .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .harmless .strike {\n  stroke: var(--ink-soft);\n  opacity: .55;\n}\n\nsvg.logs .removed-index {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .violation-badge circle {\n  fill: var(--bad);\n}\n\nsvg.logs .violation-badge path {\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .progress .empty {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs.scrolls :is(.before, .after) {\n  fill: var(--accent);\n}\n\nsvg.logs .paging {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .paging path {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n@media (hover: hover) {\n  svg.logs .paging .hit:hover {\n    fill: var(--accent-soft);\n  }\n}\n\nsvg.logs .paging:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
+	// www/diagrams/style/picture.css?inline
+	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n  unicode-bidi: plaintext;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.annotation {\n  pointer-events: none;\n  text-anchor: middle;\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.annotation rect {\n  fill: light-dark(#fff0b8, #4d4012);\n}\n\n.annotation path {\n  fill: none;\n  stroke: light-dark(#9a7400, #d9b84a);\n  stroke-width: 1.2px;\n}\n\nspan.mention {\n  color: var(--term-text);\n  -webkit-text-stroke: .035em;\n}\n\ntspan.mention {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n";
+	// www/diagrams/style/run-timeline.css?inline
+	var run_timeline_default = "svg.run-timeline {\n  cursor: pointer;\n  touch-action: none;\n  outline-offset: -2px;\n  -webkit-user-select: none;\n  user-select: none;\n}\n\nsvg.run-timeline:focus:not(:focus-visible) {\n  outline: none;\n}\n\nsvg.run-timeline .band text, svg.run-timeline .words.bold {\n  font-weight: 500;\n}\n\nsvg.run-timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.run-timeline .ahead {\n  fill: var(--card);\n  opacity: .55;\n}\n\nsvg.run-timeline .detailed {\n  fill: var(--ink);\n}\n\nsvg.run-timeline .commands {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.run-timeline .violations {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.run-timeline .now {\n  fill: var(--ink);\n  cursor: ew-resize;\n}\n\nsvg.run-timeline .now path {\n  stroke: var(--ink);\n  stroke-width: 1.5px;\n}\n\n.timeline-tip {\n  border-radius: var(--radius-small);\n  background: var(--ink);\n  max-width: calc(100vw - 8px);\n  color: var(--card);\n  white-space: pre-line;\n  pointer-events: none;\n  border: 0;\n  margin: 0;\n  padding: 3px 9px;\n  font-size: 14px;\n  inset: 0 auto auto 0;\n}\n";
+	// www/diagrams/style/terms.css?inline
+	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#664a00, #d0b405);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#664a00, #d0b405);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-line: var(--term);\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--paper)), color-mix(in srgb, var(--term) 22%, var(--paper)));\n}\n\n.term-5 {\n  --term-line: light-dark(#0090ae, #35c2e6);\n}\n";
+	// www/features/figures/export/pictures.css?inline
+	var pictures_default = ".export-text {\n  text-anchor: middle;\n  font-size: 14px;\n}\n\n.export-text.start {\n  text-anchor: start;\n}\n\n.elapsed {\n  fill: var(--accent);\n}\n\ntext.export-sentence.details {\n  fill: var(--ink-soft);\n}\n\ntext.export-sentence.bad {\n  fill: var(--bad);\n}\n\ntext.export-caption {\n  fill: var(--ink-soft);\n}\n\ntext.export-rules {\n  fill: var(--warn);\n}\n\ntext.export-title {\n  font-weight: 700;\n}\n";
 	var EMPTY$1 = {
 		values: /* @__PURE__ */ new Float64Array(),
 		runs: /* @__PURE__ */ new Uint32Array(),
@@ -27978,9 +28168,9 @@ ${[...lines, ...below].join("\n")}
       ${heading.map((line, i) => b`<text class="panel-title" y=${16 + i * LINE$1} font-size=${TITLE_SIZE}>${line}</text>`)}${content}</svg>`
 		};
 	}
-	// www/style/chart.css?inline
+	// www/diagrams/style/chart.css?inline
 	var chart_default = ".chart {\n  font-size: 12.5px;\n}\n\n.chart .grid {\n  fill: none;\n  stroke: var(--line);\n}\n\n.chart .tick {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n}\n\n.chart .end {\n  text-anchor: end;\n}\n\n.chart .panel-title, .chart .row-name {\n  font-weight: 600;\n}\n\n.chart .curve {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2.5px;\n  stroke-linejoin: round;\n}\n\n.chart .curve.strong {\n  stroke-width: 3.5px;\n}\n\n.chart .faint {\n  opacity: .3;\n}\n\n.chart .curve.dash-1 {\n  stroke-dasharray: 8 4;\n}\n\n.chart .curve.dash-2 {\n  stroke-dasharray: 2.5 3;\n}\n\n.chart .name text {\n  fill: var(--term-text);\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n  font-weight: 600;\n}\n\n.chart .leader {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1px;\n}\n\n.chart .joint {\n  fill: var(--term);\n}\n\n.chart .band {\n  fill: var(--term);\n  opacity: .16;\n}\n\n.chart .edge {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1px;\n  opacity: .6;\n}\n\n.chart .dot {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2.5px;\n}\n\n.chart .dot.strong {\n  fill: var(--term);\n}\n\n.chart .line-name {\n  fill: var(--ink-soft);\n}\n\n.chart .line-name.strong {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.chart .published path {\n  fill: none;\n  stroke: var(--term, var(--ink-soft));\n  stroke-width: 1px;\n}\n\n.chart .published circle {\n  fill: var(--card);\n  stroke: var(--term, var(--ink-soft));\n  stroke-width: 1.5px;\n}\n\n.chart .other {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.chart .pointer .point {\n  fill: var(--card);\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.chart .tip {\n  fill: var(--ink);\n}\n\n.chart .pointer text {\n  fill: var(--card);\n}\n\n.chart .pointer .strong {\n  font-weight: 600;\n}\n\n.chart .heading {\n  font-size: 17px;\n  font-weight: 700;\n}\n\n.chart .subtitle {\n  fill: var(--ink-soft);\n}\n\n.chart .runs-left {\n  fill: var(--line);\n}\n\n.chart .runs-done {\n  fill: var(--accent);\n}\n";
-	// www/pictures/chart.ts
+	// www/features/figures/pictures/chart.ts
 	var chartPainting = (results) => ({
 		describesItself: true,
 		description: "The chart of an experiment.",
@@ -28114,9 +28304,9 @@ ${[...lines, ...below].join("\n")}
 		}
 		return runs;
 	}
-	// www/style/cluster-layers.css?inline
+	// www/diagrams/style/cluster-layers.css?inline
 	var cluster_layers_default = "svg.cluster :is(.connection, .regions, .voters, .quorum, .round, .stores) {\n  pointer-events: none;\n}\n\nsvg.cluster .server .server-sign {\n  fill: var(--ink);\n  font-size: 11px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .is-steps-down {\n  fill: var(--warn);\n}\n\nsvg.cluster .server .is-two-leaders {\n  fill: var(--bad);\n}\n\nsvg.cluster .connection {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.6px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .connection.led {\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .connection:is(.broken, .down) .wire {\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 4;\n}\n\nsvg.cluster .connection.down .wire {\n  opacity: .5;\n}\n\nsvg.cluster .connection.one-way, svg.cluster .connection .sign {\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\nsvg.cluster .island.region .land {\n  stroke: none;\n}\n\nsvg.cluster .regions text {\n  text-anchor: middle;\n  font-weight: 700;\n}\n\nsvg.cluster .regions .divide {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .voters {\n  --set: var(--accent);\n}\n\nsvg.cluster .voters.incoming {\n  --set: var(--warn);\n  text-anchor: end;\n}\n\nsvg.cluster .voters.no-majority {\n  --set: var(--bad);\n}\n\nsvg.cluster .voters .set {\n  fill: var(--set);\n  fill-opacity: .07;\n  stroke: var(--set);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster .voters .set.on-land {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .voters.incoming .set {\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .voters text {\n  fill: var(--set);\n  font-size: 11.5px;\n  font-weight: 600;\n}\n\nsvg.cluster .voters .dot {\n  fill: none;\n  stroke: var(--set);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .voters .dot.counted {\n  fill: var(--set);\n}\n\nsvg.cluster .quorum .set {\n  fill: var(--term);\n  fill-opacity: .1;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .quorum .set.on-land {\n  fill: none;\n}\n\nsvg.cluster .quorum.of-election .set {\n  stroke-dasharray: 5 3;\n}\n\nsvg.cluster .quorum text, svg.cluster .round-label {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .quorum.in-both text {\n  fill: var(--ink);\n}\n\nsvg.cluster .round path {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.7px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .round .tip {\n  fill: var(--term);\n}\n\nsvg.cluster .round.answer .shaft {\n  stroke-dasharray: 3 3;\n}\n\nsvg.cluster .round.bulky .shaft {\n  stroke-width: 5px;\n  stroke-linecap: round;\n}\n\nsvg.cluster :is(.round, .round-label).granted {\n  --term: var(--good);\n  --term-line: var(--term);\n  --term-text: var(--good);\n}\n\nsvg.cluster :is(.round, .round-label).refused {\n  --term: var(--bad);\n  --term-line: var(--term);\n  --term-text: var(--bad);\n}\n\nsvg.cluster .round.is-flying .tip {\n  fill: var(--card);\n}\n\nsvg.cluster .round.is-lost .tip {\n  stroke: var(--cut);\n  stroke-width: 2px;\n}\n\nsvg.cluster .stores {\n  text-anchor: middle;\n}\n\nsvg.cluster .stores .volatile {\n  fill: var(--warn-soft);\n  stroke: light-dark(#ecd2b2, #5c4223);\n}\n\nsvg.cluster .stores .volatile.wiped {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .stores .durable {\n  fill: var(--quiet);\n  stroke: var(--ink-soft);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster :is(.stores, .stores-legend) .note {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .stores .syncing {\n  fill: var(--warn);\n}\n\nsvg.cluster .stores-legend .heading, svg.cluster .stores :is(.syncing, .of-term) {\n  font-weight: 700;\n}\n\nsvg.cluster .last-entry {\n  fill: var(--term-text);\n}\n\nsvg.cluster .last-entry .content {\n  font-family: var(--mono);\n}\n\nsvg.cluster .last-entry .term-divider {\n  stroke: var(--term-line);\n  opacity: .5;\n}\n\nsvg.cluster .last-entry.open .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.cluster .last-entry.committed {\n  fill: var(--on-term);\n}\n\nsvg.cluster .last-entry.committed .body {\n  fill: var(--term);\n}\n\nsvg.cluster .last-entry.committed .term-divider {\n  stroke: var(--on-term);\n}\n";
-	// www/trace-queries/members.ts
+	// www/diagrams/trace-queries/members.ts
 	/** From the start of the run until `toUs`. */
 	function memberHistory(source, toUs) {
 		const began = source.events(0, 1)[0]?.event;
@@ -28160,7 +28350,7 @@ ${[...lines, ...below].join("\n")}
 	var init_members = __esmMin((() => {
 		init_members$1();
 	}));
-	// www/trace-queries/excerpt.ts
+	// www/diagrams/trace-queries/excerpt.ts
 	/** The messages of the steps that overlap a range. It skips waits, which can be very long. */
 	function* messagesOfActions(source, range) {
 		const found = /* @__PURE__ */ new Map();
@@ -28211,9 +28401,9 @@ ${[...lines, ...below].join("\n")}
 	}
 	var CHUNK$2, SMALL_CHUNK, MAX_EVENTS, TraceExcerpt, idOf, isSuppressed;
 	var init_excerpt = __esmMin((() => {
-		init_transmission();
 		init_sliced();
 		init_format();
+		init_transmission();
 		init_members();
 		/** The engine decodes its trace in chunks of this many events. */
 		CHUNK$2 = 512;
@@ -28371,12 +28561,12 @@ ${[...lines, ...below].join("\n")}
 		/** Whether it is a heartbeat that is not part of a scenario's step. */
 		isSuppressed = ({ end }) => end?.event.type === "Lost" && end.event.because === "suppressed";
 	}));
-	// www/trace-queries/lost-writes.ts
-	init_appearance();
-	init_transmission();
+	// www/diagrams/trace-queries/lost-writes.ts
 	init_scenario();
 	init_sliced();
 	init_format();
+	init_appearance();
+	init_transmission();
 	init_excerpt();
 	/** The operations within a range of time that are lost at its end. */
 	function lostOperations(source, fromUs, toUs) {
@@ -28465,7 +28655,7 @@ ${[...lines, ...below].join("\n")}
 		return position ?? null;
 	}
 	var spokenLosses = (writes, ui) => writes.map(({ operation }) => labelOf$1(ui, "#: #", operationText(ui, operation), labelOf$1(ui, "acknowledged, then lost")));
-	// www/trace-queries/latest.ts
+	// www/diagrams/trace-queries/latest.ts
 	init_sliced();
 	init_excerpt();
 	/** Longer than most figures, so that one window is usually enough. */
@@ -28521,9 +28711,9 @@ ${[...lines, ...below].join("\n")}
 		});
 		return (now) => at(now)[0] ?? null;
 	}
-	// www/trace-queries/sequence/counts.ts
-	init_transmission();
+	// www/diagrams/trace-queries/sequence/counts.ts
 	init_format();
+	init_transmission();
 	/** How many of the leader's voters these servers are. */
 	function countAt(trace, seq, leader, servers) {
 		return trace.source.majoritiesAt(seq, [], serverNumber(leader)).map((set) => ({
@@ -28552,7 +28742,7 @@ ${[...lines, ...below].join("\n")}
 		for (const earlier of trace.before(committed)) {
 			const { event } = earlier;
 			const reply = event.type === "Delivered" ? trace.triggerOf(earlier) : null;
-			if (reply?.to === leader.name && termOf$1(reply) === leader.term) {
+			if (reply?.to === leader.name && termOf(reply) === leader.term) {
 				const body = bodyOf(reply);
 				if (body?.type === "AppendEntriesReply" && body.success && body.index >= index) replies.set(reply.from, reply);
 			}
@@ -28563,7 +28753,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return null;
 	}
-	// www/trace-queries/quorums.ts
+	// www/diagrams/trace-queries/quorums.ts
 	init_format();
 	init_operation();
 	function quorumsIn(session) {
@@ -28618,12 +28808,12 @@ ${[...lines, ...below].join("\n")}
 		}
 		return null;
 	}
-	// www/trace-queries/choice.ts
+	// www/diagrams/trace-queries/choice.ts
 	/** Routine shows only if it is wanted, is held or refused, or is the result of a step. The order stays. */
 	function chooseMessages(messages, scenario, { isWanted, fits } = {}) {
 		const results = commitsOfSteps(messages, scenario);
 		const refused = new Set(messages.filter(isRefusal).map(({ request }) => request));
-		const isNews = (one) => !isLeftOut(one) && (!isRoutine$3(one) || one.isHeld || refused.has(one) || results.has(one));
+		const isNews = (one) => !isLeftOut(one) && (!isRoutine$2(one) || one.isHeld || refused.has(one) || results.has(one));
 		const news = messages.filter(isNews);
 		const chosen = messages.filter((one) => isNews(one) || isWanted?.(one, news));
 		if (!fits) return chosen;
@@ -28643,9 +28833,9 @@ ${[...lines, ...below].join("\n")}
 	function commitsOfSteps(messages, { steps }) {
 		const found = steps.flatMap((step) => {
 			const own = messagesOf(step, messages);
-			const served = new Set(own.filter((one) => !isEmpty$1(one)).map(({ to }) => to));
+			const served = new Set(own.filter((one) => !isEmpty(one)).map(({ to }) => to));
 			const commits = own.filter((one) => one.purpose === "commit" && !served.has(one.to) && !isLeftOut(one));
-			const busy = new Set(own.filter((one) => !isRoutine$3(one)).flatMap(({ from, to }) => [from, to]));
+			const busy = new Set(own.filter((one) => !isRoutine$2(one)).flatMap(({ from, to }) => [from, to]));
 			return commits.some(({ to, hasEffect }) => hasEffect && !busy.has(to)) ? commits : [];
 		});
 		return new Set(found);
@@ -28659,7 +28849,7 @@ ${[...lines, ...below].join("\n")}
 		/** The messages that arrive or are lost during a step, or are sent during it and do neither. */
 		messagesOf = ({ result }, messages) => messages.filter(({ sent, end }) => result && result.fromUs <= (end ?? sent).atUs && (end ?? sent).atUs <= result.toUs);
 	}));
-	// www/trace-queries/deciding-values.ts
+	// www/diagrams/trace-queries/deciding-values.ts
 	/** The ways to add that value to a message's text, the longest first. None for an ordinary message. */
 	function textsWithValue(source, one, text, ui) {
 		const { packet, end, isHeld } = one;
@@ -28692,10 +28882,10 @@ ${[...lines, ...below].join("\n")}
 			const { prevLogIndex, prevLogTerm } = body;
 			const [own] = source.logAt(arrival, to, prevLogIndex, 1);
 			const differs = own?.index === prevLogIndex && own.term !== prevLogTerm;
-			const isMissing = !own && !isEmpty$1(one) && notesOn(source, arrival).some(({ type }) => type === "AppendRefused");
+			const isMissing = !own && !isEmpty(one) && notesOn(source, arrival).some(({ type }) => type === "AppendRefused");
 			if (!differs && !isMissing) return [];
 			const value = labelOf$1(ui, "after # of term #?", prevLogIndex, prevLogTerm);
-			if (isEmpty$1(one)) return [value];
+			if (isEmpty(one)) return [value];
 			const [first, second] = body.entries;
 			const brief = first && !second ? one.words ?? entryText(ui, first) : text;
 			return [`${brief} ${value}`, `${brief} ${labelOf$1(ui, "after #?", prevLogIndex)}`];
@@ -28723,7 +28913,7 @@ ${[...lines, ...below].join("\n")}
 		NEAR_ENTRIES = 32;
 		notesOn = (source, arrival) => source.events(arrival + 1, REACTION$1).flatMap(({ cause, event }) => cause === arrival && event.type === "Noted" ? event.note : []);
 	}));
-	// www/trace-queries/rounds.ts
+	// www/diagrams/trace-queries/rounds.ts
 	/** The times of the author's sentences, and those of the steps' results where the author has stopped speaking or never speaks. */
 	function sentenceTimes(scenario) {
 		const { steps } = scenario;
@@ -28801,7 +28991,7 @@ ${[...lines, ...below].join("\n")}
 		const rounds = /* @__PURE__ */ new Map();
 		for (const message of messages) {
 			const { from, to, sent, end } = message;
-			const [term, kind] = [termOf$1(message), kindOf$1(message)];
+			const [term, kind] = [termOf(message), kindOf$1(message)];
 			const { text: said, brief = said } = wording(message, ui);
 			const text = isPassedOn(message, messages) ? labelOf$1(ui, "forwards “#”", said) : said;
 			const key = roundKey(message, messages, ui, wording);
@@ -28839,7 +29029,7 @@ ${[...lines, ...below].join("\n")}
 		return [
 			[wording(message, ui).text, request && wording(request, ui).text],
 			isPassedOn(message, all),
-			termOf$1(message),
+			termOf(message),
 			isReply(packet) ? to : from
 		].join();
 	}
@@ -28861,14 +29051,14 @@ ${[...lines, ...below].join("\n")}
 	}
 	var MOST_EVENTS$2, MOST_FLIGHTS, goesAlong, isReverse, asksForVote, asksAgain;
 	var init_rounds = __esmMin((() => {
-		init_appearance();
-		init_past();
-		init_words();
-		init_transmission();
 		init_scenario();
 		init_sliced();
 		init_say_lines();
 		init_results();
+		init_appearance();
+		init_past();
+		init_words();
+		init_transmission();
 		init_choice();
 		init_deciding_values();
 		init_excerpt();
@@ -28882,12 +29072,12 @@ ${[...lines, ...below].join("\n")}
 		/** Whether a candidate asks for votes after a message, as its real election does after its pre-vote. */
 		asksAgain = (candidate, { sent }, all) => all.some((later) => later.from === candidate && later.sent.atUs > sent.atUs && asksForVote(later));
 	}));
-	// www/trace-queries/step-arrows.ts
+	// www/diagrams/trace-queries/step-arrows.ts
+	init_say_lines();
+	init_results();
 	init_appearance();
 	init_words();
 	init_transmission();
-	init_say_lines();
-	init_results();
 	init_choice();
 	init_excerpt();
 	init_rounds();
@@ -28964,7 +29154,7 @@ ${[...lines, ...below].join("\n")}
 			if (hasElection && !isHidden(ui, "clients") && isAnsweredRead(own) && !own.some(isNoted)) continue;
 			const subject = subjectOf$2(own, scenario, step.kind === "wait" || chosen.length > 0);
 			const shown = own.filter((one) => isShown(one) && (subject.includes(one) || isNoted(one) || one.isHeld));
-			const full = shown.filter((one) => !isEmpty$1(one.request ?? one) || one.isHeld && !one.end);
+			const full = shown.filter((one) => !isEmpty(one.request ?? one) || one.isHeld && !one.end);
 			const isImplied = (one) => !full.includes(one) && full.some((other) => goesAlong(one, other));
 			const fits = (one, kept) => shown.includes(one) && !isImplied(one) && !kept.some((other) => goesAlong(one, other));
 			const told = withoutImplied(withOwnReplies(chooseMessages(own, scenario, {
@@ -28993,8 +29183,8 @@ ${[...lines, ...below].join("\n")}
 	function subjectOf$2(messages, scenario, isWaiting) {
 		const requests = messages.filter(asksForVote);
 		if (requests.length > 0) {
-			const term = Math.max(...requests.map((one) => termOf$1(one) ?? 0));
-			const attempt = requests.filter((one) => termOf$1(one) === term);
+			const term = Math.max(...requests.map((one) => termOf(one) ?? 0));
+			const attempt = requests.filter((one) => termOf(one) === term);
 			const last = attempt.filter((one) => !asksAgain(one.from, one, attempt));
 			return messages.filter((one) => last.includes(one.request ?? one) || hasType(one, "TimeoutNow"));
 		}
@@ -29005,7 +29195,7 @@ ${[...lines, ...below].join("\n")}
 	/** Leaves out what the picture says anyway. `isApart` tells the links that a partition cuts. */
 	function withoutImplied(messages, isNoted, isApart) {
 		const hasArrived = ({ end }) => end?.event.type === "Delivered";
-		const isPlainWrite = messages.some((one) => hasType(one, "AppendEntries") && !isEmpty$1(one)) && !messages.some(({ packet }) => packet.type === "Forwarded" || packet.type === "Query");
+		const isPlainWrite = messages.some((one) => hasType(one, "AppendEntries") && !isEmpty(one)) && !messages.some(({ packet }) => packet.type === "Forwarded" || packet.type === "Query");
 		const reachesServer = messages.some((one) => !isOfClient(one) && hasArrived(one));
 		const kept = messages.filter((one) => {
 			if (isNoted(one)) return true;
@@ -29017,7 +29207,7 @@ ${[...lines, ...below].join("\n")}
 			const back = kept.find((other) => isReverse(one, other));
 			if (!back || isNoted(one) || !hasArrived(one) || isOfClient(one)) return true;
 			if (asksForVote(one)) return !isVote$1(back);
-			if (isEmpty$1(one) && isRefusal(back)) return false;
+			if (isEmpty(one) && isRefusal(back)) return false;
 			return !isReply(one.packet) || isVote$1(one) || isRefusal(one);
 		});
 	}
@@ -29095,7 +29285,7 @@ ${[...lines, ...below].join("\n")}
 		const diagram = width > 0 && height > 0 ? draw() : A$1;
 		return T`${i(name, T`<div class="drawing" data-picture=${name}>${diagram}</div>`)}`;
 	}
-	// www/pictures/areas.ts
+	// www/stage/panels/stage/fitted-area.ts
 	init_lit_html();
 	init_geometry();
 	/** The sizes for which the diagrams are made. In a larger area everything in them is drawn larger. */
@@ -29145,7 +29335,7 @@ ${[...lines, ...below].join("\n")}
     ${drawn?.svg ?? A$1}
   </div>`;
 	}
-	// www/pictures/annotations.ts
+	// www/features/figures/pictures/annotations.ts
 	init_large_clusters();
 	init_layout();
 	var NONE = {
@@ -29265,7 +29455,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return margins;
 	}
-	// www/pictures/checks.ts
+	// www/features/figures/pictures/checks.ts
 	init_appearance();
 	init_format();
 	init_fields();
@@ -29281,7 +29471,7 @@ ${[...lines, ...below].join("\n")}
 	function refuseTogether(layers, one, other) {
 		if (layers.includes(one) && layers.includes(other)) throw new FieldError(FIELDS.common.pictures, `Choose either “${one}” or “${other}”.`);
 	}
-	// www/pictures/kept.ts
+	// www/features/figures/pictures/kept.ts
 	/** Calls `create` again only for another run, or another `key`. */
 	function keptFor(create) {
 		const ofRuns = /* @__PURE__ */ new WeakMap();
@@ -29324,15 +29514,15 @@ ${[...lines, ...below].join("\n")}
 		}, ui));
 		return height;
 	}
-	// www/pictures/cluster.ts
+	// www/features/figures/pictures/cluster.ts
+	init_scenario();
 	init_appearance();
 	init_layout$1();
 	init_large_clusters();
-	init_scenario();
+	init_rounds();
 	init_operation();
 	init_topics();
-	init_rounds();
-	var cluster_default$1 = {
+	var cluster_default = {
 		about: "servers, clients and messages",
 		traits: {
 			time: "moment",
@@ -29733,9 +29923,9 @@ ${[...lines, ...below].join("\n")}
 		const used = texts.map((text) => cellLines(text, wrappedWidth(text, most, 11), most, 11).length);
 		return Math.max(1, ...used);
 	}
-	// www/style/logs-layers.css?inline
+	// www/diagrams/style/logs-layers.css?inline
 	var logs_layers_default = "svg.logs .machine {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .crashed .machine {\n  fill: none;\n}\n\nsvg.logs .applies {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.3px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n";
-	// www/pictures/logs-changes.ts
+	// www/features/figures/pictures/logs-changes.ts
 	init_compare();
 	init_layout();
 	function changesOfStills(scene, request) {
@@ -29779,10 +29969,10 @@ ${[...lines, ...below].join("\n")}
 			...indexes.filter((index) => index > compacted)
 		];
 	}
-	// www/pictures/logs-legend.ts
+	// www/features/figures/pictures/logs-legend.ts
+	init_scenario();
 	init_legend();
 	init_types();
-	init_scenario();
 	init_frames();
 	/** The frames at a figure's stops, until they have shown all that a legend can explain; `null` if the figure can rest anywhere. */
 	function stopFrames(session, scene, { allStills, range, caseLabels }) {
@@ -29819,7 +30009,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return { legend: (frame) => stops && latestTerm(stops, false) === 0 ? [] : [...item(frame, true, ["committed"]), ...item(frame, false, ["not known to be committed", "unconfirmed"])] };
 	}
-	// www/pictures/logs.ts
+	// www/features/figures/pictures/logs.ts
 	init_lit_html();
 	init_guard();
 	init_appearance();
@@ -30212,7 +30402,9 @@ ${[...lines, ...below].join("\n")}
 		}
 		return ranges;
 	}
-	// www/explain/analysis/phrases.ts
+	// www/diagrams/style/findings.css?inline
+	var findings_default = ".findings-picture text {\n  fill: var(--ink);\n  unicode-bidi: plaintext;\n}\n\n.findings-picture .finding-question {\n  font-weight: 700;\n}\n\n.findings-picture .finding-aside {\n  fill: var(--ink-soft);\n}\n\n.findings-picture .finding-rule-box {\n  fill: var(--accent-soft);\n}\n\n.findings-picture .finding-bar {\n  fill: var(--line-strong);\n}\n\n.findings-picture .finding-text .mention {\n  fill: var(--ink);\n  font-weight: 650;\n}\n\n.findings-picture .finding-bar.tone-good, .findings-picture .finding-text .tone-good {\n  fill: var(--good);\n}\n\n.findings-picture .finding-bar.tone-warning, .findings-picture .finding-text .tone-warning {\n  fill: var(--warn);\n}\n\n.findings-picture .finding-bar.tone-bad, .findings-picture .finding-text .tone-bad {\n  fill: var(--bad);\n}\n\n.findings {\n  text-align: start;\n  line-height: 1.4;\n  container-type: inline-size;\n}\n\n.finding {\n  border-inline-start: 3px solid var(--tone, var(--line-strong));\n  margin-top: 4px;\n  padding-inline-start: 10px;\n}\n\n.finding.tone-good {\n  --tone: var(--good);\n}\n\n.finding.tone-warning {\n  --tone: var(--warn);\n}\n\n.finding.tone-bad {\n  --tone: var(--bad);\n}\n\n.finding b {\n  color: var(--tone, inherit);\n  font-weight: 650;\n}\n\n.finding-row {\n  outline-offset: -2px;\n  padding: 2px 1em 2px 0;\n  list-style: none;\n  display: block;\n  position: relative;\n}\n\n.findings summary {\n  cursor: pointer;\n}\n\nsummary .finding-note:after {\n  content: \"\";\n  border: solid var(--ink-soft);\n  border-width: 0 1.5px 1.5px 0;\n  width: .4em;\n  height: .4em;\n  margin: .55em .5em 0;\n  position: absolute;\n  rotate: 45deg;\n}\n\n[open] > summary .finding-note:after {\n  margin-top: .75em;\n  rotate: 225deg;\n}\n\n.finding-label, .finding-note, .finding p, .story-analysis > small, .story-answer > small {\n  color: var(--ink-soft);\n  font-size: .875em;\n}\n\n.finding-label {\n  margin-inline-end: .3em;\n}\n\n.finding p {\n  margin: 0;\n}\n\n.finding-comment {\n  margin: 8px 0 0;\n  font-style: italic;\n}\n\n.finding-comment .finding-label {\n  margin-inline-end: .3em;\n  font-style: normal;\n  display: inline;\n}\n\n.finding-sentence {\n  color: inherit;\n  text-wrap: pretty;\n  margin: 0;\n  line-height: 1.45;\n}\n\n.finding-sentence > .finding-label {\n  font-size: max(12px, .75em);\n  display: block;\n}\n\n.finding-rule {\n  background: var(--accent-soft);\n  color: inherit;\n  border-radius: 8px;\n  margin: 12px 0 0;\n  padding: 8px 12px;\n  font-size: max(14px, .875em);\n  line-height: 1.4;\n}\n\n.finding-rule > b {\n  color: var(--accent);\n  margin-inline-end: .3em;\n}\n\n.finding-rule a {\n  color: var(--accent);\n  white-space: nowrap;\n}\n\n.finding-rule + .findings, .finding-sentence + .findings {\n  margin-top: 10px;\n}\n\n.findings-rest > summary {\n  width: fit-content;\n  color: var(--accent);\n  padding-block: 6px;\n  font-size: .875em;\n}\n\n.story-analysis {\n  margin-top: 12px;\n  font-size: .9375em;\n}\n\n.story-answer {\n  max-width: 56em;\n  margin-top: 10px;\n  font-size: 1.0625em;\n}\n\n@container (width < 560px) {\n  .story-answer .finding-label {\n    display: block;\n  }\n\n  .story-analysis {\n    font-size: .875em;\n    line-height: 1.35;\n  }\n\n  .story-analysis > small {\n    display: none;\n  }\n}\n\n@container (width >= 560px) {\n  .finding-row {\n    align-items: baseline;\n    display: flex;\n  }\n\n  .finding-label {\n    flex: 0 0 12.5em;\n    margin: 0;\n  }\n\n  .finding p {\n    margin-inline-start: 12.5em;\n  }\n}\n";
+	// www/run/explain/analysis/phrases.ts
 	init_format();
 	init_phrases();
 	var phrase$2 = phraseOf;
@@ -30233,7 +30425,7 @@ ${[...lines, ...below].join("\n")}
 		const others = phrase$2("# other servers", ids.length - NAMED_OF_MANY);
 		return listOf$1([...ids.slice(0, NAMED_OF_MANY).map(server$1), others], last);
 	}
-	// www/explain/analysis/leader.ts
+	// www/run/explain/analysis/leader.ts
 	/** The values are the excluded servers, and those that stand in their way. */
 	var EXCLUSIONS = {
 		Down: "# cannot win while down.",
@@ -30312,7 +30504,7 @@ ${[...lines, ...below].join("\n")}
 		if (noCommitUs === 0) return phrase$2("If # crashes, *# has the votes to take over.*", ...values);
 		return phrase$2("If # crashes, # has the votes to win, but *a test committed no write in #.*", ...values, durationOf(noCommitUs));
 	}
-	// www/explain/analysis/cluster.ts
+	// www/run/explain/analysis/cluster.ts
 	var LASTING_STALL = phrase$2("This assumes that the stall lasts.");
 	function clusterLine({ cluster }) {
 		const { state, leader, lossPercent, leaderlessUs } = cluster;
@@ -30439,7 +30631,7 @@ ${[...lines, ...below].join("\n")}
 			case "StopsInTrial": return phrase$2("it stopped committing writes in a test");
 		}
 	}
-	// www/explain/analysis/reads.ts
+	// www/run/explain/analysis/reads.ts
 	function readsLine({ cluster, reads }) {
 		const { state, answers, write, isWell } = reads;
 		const differs = state === "Stale" || state === "Differ";
@@ -30494,7 +30686,7 @@ ${[...lines, ...below].join("\n")}
 		if (newest.servers.length <= 2) return [warning, wouldReturn(newest, reads)];
 		return [warning, phrase$2("Others would return #.", returned(newest, reads))];
 	}
-	// www/explain/in-language.ts
+	// www/run/explain/in-language.ts
 	var tList;
 	var init_in_language = __esmMin((() => {
 		init_t();
@@ -30503,7 +30695,7 @@ ${[...lines, ...below].join("\n")}
 		/** `S1, S2 and S3` */
 		tList = (names, last = "and") => t$3(listOf$1(shortList(names), last));
 	}));
-	// www/explain/entry-fate.ts
+	// www/run/explain/entry-fate.ts
 	/** `#` stands for the answer's rule, or else for its servers. */
 	var FATE_REASONS = {
 		Committed: "It has reached a majority, and is committed.",
@@ -30528,7 +30720,7 @@ ${[...lines, ...below].join("\n")}
 		ImpossibleLogs: "Raft cannot produce these logs.",
 		OtherProtocol: "These servers do not run the built-in Raft."
 	};
-	// www/explain/analysis/write-fate.ts
+	// www/run/explain/analysis/write-fate.ts
 	init_format();
 	/** The sentences about one write and about several, in the order in which the groups are shown. */
 	var SUMMARIES = /* @__PURE__ */ new Map([
@@ -30586,7 +30778,7 @@ ${[...lines, ...below].join("\n")}
 		if (isAnyDown) sentences.push(phrase$2("Servers that are down count too, because they may restart."));
 		return sentences;
 	}
-	// www/explain/analysis/writes.ts
+	// www/run/explain/analysis/writes.ts
 	/** More writes are only counted. */
 	var MOST_NAMED$3 = 3;
 	var UNLISTED = {
@@ -30744,7 +30936,7 @@ ${[...lines, ...below].join("\n")}
 		const canLead = (id) => id === cluster.leader || nextLeader.candidates.includes(id);
 		return !verdict.servers.some(canLead) || !verdict.keepers.some(canLead);
 	}
-	// www/explain/analysis/lines.ts
+	// www/run/explain/analysis/lines.ts
 	init_phrase();
 	init_format();
 	init_line();
@@ -30826,7 +31018,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return parts;
 	}
-	// www/state/figure/analysis.ts
+	// www/stage/state/analysis-reader.ts
 	init_appearance();
 	/** `null` unless the servers run the built-in Raft. */
 	var analysisAt = (session, moment) => readAt(session, moment, () => session.analysis());
@@ -30848,8 +31040,6 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** The four lines with a figure's names and in its language, or none if there is no analysis. */
 	var linesOf$1 = (analysis, ui) => analysis ? analysisLines(analysis, vocabularyOf(ui)) : [];
-	// www/style/findings.css?inline
-	var findings_default = ".findings-picture text {\n  fill: var(--ink);\n  unicode-bidi: plaintext;\n}\n\n.findings-picture .finding-question {\n  font-weight: 700;\n}\n\n.findings-picture .finding-aside {\n  fill: var(--ink-soft);\n}\n\n.findings-picture .finding-rule-box {\n  fill: var(--accent-soft);\n}\n\n.findings-picture .finding-bar {\n  fill: var(--line-strong);\n}\n\n.findings-picture .finding-text .mention {\n  fill: var(--ink);\n  font-weight: 650;\n}\n\n.findings-picture .finding-bar.tone-good, .findings-picture .finding-text .tone-good {\n  fill: var(--good);\n}\n\n.findings-picture .finding-bar.tone-warning, .findings-picture .finding-text .tone-warning {\n  fill: var(--warn);\n}\n\n.findings-picture .finding-bar.tone-bad, .findings-picture .finding-text .tone-bad {\n  fill: var(--bad);\n}\n\n.findings {\n  text-align: start;\n  line-height: 1.4;\n  container-type: inline-size;\n}\n\n.finding {\n  border-inline-start: 3px solid var(--tone, var(--line-strong));\n  margin-top: 4px;\n  padding-inline-start: 10px;\n}\n\n.finding.tone-good {\n  --tone: var(--good);\n}\n\n.finding.tone-warning {\n  --tone: var(--warn);\n}\n\n.finding.tone-bad {\n  --tone: var(--bad);\n}\n\n.finding b {\n  color: var(--tone, inherit);\n  font-weight: 650;\n}\n\n.finding-row {\n  outline-offset: -2px;\n  padding: 2px 1em 2px 0;\n  list-style: none;\n  display: block;\n  position: relative;\n}\n\n.findings summary {\n  cursor: pointer;\n}\n\nsummary .finding-note:after {\n  content: \"\";\n  border: solid var(--ink-soft);\n  border-width: 0 1.5px 1.5px 0;\n  width: .4em;\n  height: .4em;\n  margin: .55em .5em 0;\n  position: absolute;\n  rotate: 45deg;\n}\n\n[open] > summary .finding-note:after {\n  margin-top: .75em;\n  rotate: 225deg;\n}\n\n.finding-label, .finding-note, .finding p, .story-analysis > small, .story-answer > small {\n  color: var(--ink-soft);\n  font-size: .875em;\n}\n\n.finding-label {\n  margin-inline-end: .3em;\n}\n\n.finding p {\n  margin: 0;\n}\n\n.finding-comment {\n  margin: 8px 0 0;\n  font-style: italic;\n}\n\n.finding-comment .finding-label {\n  margin-inline-end: .3em;\n  font-style: normal;\n  display: inline;\n}\n\n.finding-sentence {\n  color: inherit;\n  text-wrap: pretty;\n  margin: 0;\n  line-height: 1.45;\n}\n\n.finding-sentence > .finding-label {\n  font-size: max(12px, .75em);\n  display: block;\n}\n\n.finding-rule {\n  background: var(--accent-soft);\n  color: inherit;\n  border-radius: 8px;\n  margin: 12px 0 0;\n  padding: 8px 12px;\n  font-size: max(14px, .875em);\n  line-height: 1.4;\n}\n\n.finding-rule > b {\n  color: var(--accent);\n  margin-inline-end: .3em;\n}\n\n.finding-rule a {\n  color: var(--accent);\n  white-space: nowrap;\n}\n\n.finding-rule + .findings, .finding-sentence + .findings {\n  margin-top: 10px;\n}\n\n.findings-rest > summary {\n  width: fit-content;\n  color: var(--accent);\n  padding-block: 6px;\n  font-size: .875em;\n}\n\n.story-analysis {\n  margin-top: 12px;\n  font-size: .9375em;\n}\n\n.story-answer {\n  max-width: 56em;\n  margin-top: 10px;\n  font-size: 1.0625em;\n}\n\n@container (width < 560px) {\n  .story-answer .finding-label {\n    display: block;\n  }\n\n  .story-analysis {\n    font-size: .875em;\n    line-height: 1.35;\n  }\n\n  .story-analysis > small {\n    display: none;\n  }\n}\n\n@container (width >= 560px) {\n  .finding-row {\n    align-items: baseline;\n    display: flex;\n  }\n\n  .finding-label {\n    flex: 0 0 12.5em;\n    margin: 0;\n  }\n\n  .finding p {\n    margin-inline-start: 12.5em;\n  }\n}\n";
 	init_fields();
 	var analysis_default = {
 		about: "whether the cluster can commit, who can lead next, which writes are safe, and whether a read can be stale",
@@ -30901,7 +31091,11 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}
-	// www/explain/read-reasons.ts
+	// www/base/translations/language.ts
+	var isChinese = (lang) => /^zh([-_](CN|SG|Hans([-_]\w+)?))?(\.UTF-?8)?$/i.test(lang);
+	// www/features/reads/compare.css?inline
+	var compare_default$1 = ".read-row, .compared {\n  --verdict: var(--ink);\n}\n\n:is(.read-row, .compared).proven {\n  --verdict: var(--good);\n}\n\n:is(.read-row, .compared).stale {\n  --verdict: var(--bad);\n}\n\n.compared .rule {\n  stroke: var(--line);\n}\n\n.compare .strong {\n  font-weight: 600;\n}\n\n.compare .detail {\n  fill: var(--ink-soft);\n}\n\n.compare .at-end {\n  text-anchor: end;\n}\n\n.compare .result {\n  fill: var(--verdict);\n}\n\n.read-course path {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n}\n\n.read-course > svg path {\n  vector-effect: non-scaling-stroke;\n}\n\n.read-course .lanes {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\n.read-course :is(.lost, .loss) {\n  stroke: var(--cut);\n}\n\n.read-course .loss {\n  stroke-width: 2.2px;\n}\n\n.read-course .waits {\n  stroke: var(--accent);\n  stroke-width: 2.5px;\n  stroke-dasharray: 1 7;\n}\n\n.read-course :is(.answer, .end) {\n  stroke: var(--verdict);\n  stroke-width: 2.2px;\n}\n\n.read-course .end {\n  stroke-width: 9px;\n}\n";
+	// www/run/explain/read-reasons.ts
 	init_settings$1();
 	init_t();
 	init_format();
@@ -31095,7 +31289,7 @@ ${[...lines, ...below].join("\n")}
 		if (reached.length === 0) return t$3("# reaches nobody", server);
 		return reached.length > MOST_NAMED$2 ? t$3("# reaches only # others", server, reached.length) : t$3("# reaches only #", server, tList(reached));
 	}
-	// www/explain/five-reads.ts
+	// www/run/explain/five-reads.ts
 	init_t();
 	init_caption();
 	init_format();
@@ -31218,7 +31412,7 @@ ${[...lines, ...below].join("\n")}
 		if (protocol !== "raft") return t$3("Two-phase commit has only one read mode, so there is nothing to compare.");
 		return program !== null ? t$3("These servers run a program, which decides for itself how it reads. The five read modes belong to the built-in Raft.") : null;
 	}
-	// www/diagrams/read-course.ts
+	// www/features/reads/course-diagram.ts
 	init_lit_html();
 	init_geometry();
 	/** The heights of the lanes, in percent, each in the middle of a third. */
@@ -31288,13 +31482,13 @@ ${[...lines, ...below].join("\n")}
 		for (const place of places) if (!shown.some(({ x, y }) => y === place.y && Math.abs(x - place.x) < NEAR)) shown.push(place);
 		return shown;
 	}
-	// www/diagrams/compare.ts
+	// www/features/reads/diagram.ts
 	init_lit_html();
-	init_ways_to_read();
 	init_t();
 	init_appearance();
 	init_geometry();
 	init_text_size();
+	init_ways_to_read();
 	var [LARGE, SMALL, LINE] = [
 		15,
 		12.5,
@@ -31378,10 +31572,10 @@ ${[...lines, ...below].join("\n")}
 			reason: hasReasons ? withNames(ui, withLabels(ui.translations, () => reasonText(row.reason, row.way, question))) : ""
 		};
 	}
-	// www/scenario/read-question.ts
+	// www/run/scenario/read-question.ts
 	init_settings$1();
-	init_quorum();
 	init_t();
+	init_quorum();
 	init_commands();
 	var MOST_CLIENTS = 9;
 	var exists = ({ clients }, client) => clients.some(({ id }) => id === client);
@@ -31457,12 +31651,12 @@ ${[...lines, ...below].join("\n")}
 		if (!groups?.some((group) => group.includes(server))) return [add];
 		return [add, partition(...groups.map((group) => group.includes(server) ? [...group, client] : group))];
 	}
-	// www/state/five-ways.ts
+	// www/features/reads/five-ways.ts
 	init_engine$1();
+	init_engine();
 	init_format();
 	init_quorum();
 	init_ways_to_read();
-	init_engine();
 	/** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
 	var suitsASplit = (frame) => currentConfiguration(frame).voters.length >= 3 && frame.servers.length <= 9;
 	/** The five answers to a question at the playhead. The session does not change. */
@@ -31483,6 +31677,7 @@ ${[...lines, ...below].join("\n")}
 				text,
 				aside: null
 			},
+			hasStale: false,
 			canDiffer: false
 		});
 		const why = whyNoWays(session.scenario()) ?? frame.limit;
@@ -31496,6 +31691,7 @@ ${[...lines, ...below].join("\n")}
 				...asked,
 				rows,
 				comparison,
+				hasStale: hasStale(rows),
 				canDiffer
 			};
 		} catch (thrown) {
@@ -31546,15 +31742,11 @@ ${[...lines, ...below].join("\n")}
 			copy.free();
 		}
 	}
-	// www/style/compare.css?inline
-	var compare_default$1 = ".read-row, .compared {\n  --verdict: var(--ink);\n}\n\n:is(.read-row, .compared).proven {\n  --verdict: var(--good);\n}\n\n:is(.read-row, .compared).stale {\n  --verdict: var(--bad);\n}\n\n.compared .rule {\n  stroke: var(--line);\n}\n\n.compare .strong {\n  font-weight: 600;\n}\n\n.compare .detail {\n  fill: var(--ink-soft);\n}\n\n.compare .at-end {\n  text-anchor: end;\n}\n\n.compare .result {\n  fill: var(--verdict);\n}\n\n.read-course path {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n}\n\n.read-course > svg path {\n  vector-effect: non-scaling-stroke;\n}\n\n.read-course .lanes {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\n.read-course :is(.lost, .loss) {\n  stroke: var(--cut);\n}\n\n.read-course .loss {\n  stroke-width: 2.2px;\n}\n\n.read-course .waits {\n  stroke: var(--accent);\n  stroke-width: 2.5px;\n  stroke-dasharray: 1 7;\n}\n\n.read-course :is(.answer, .end) {\n  stroke: var(--verdict);\n  stroke-width: 2.2px;\n}\n\n.read-course .end {\n  stroke-width: 9px;\n}\n";
-	// www/translations/language.ts
-	var isChinese = (lang) => /^zh([-_](CN|SG|Hans([-_]\w+)?))?(\.UTF-?8)?$/i.test(lang);
-	// www/pictures/on-demand/compare.ts
+	// www/features/figures/pictures/on-demand/compare.ts
 	init_lit_html();
 	init_sliced();
-	init_fields();
 	init_t();
+	init_fields();
 	var compare_default = {
 		about: "what each read mode returns at `at`, or else at the end. `read=\"C1.S1.x\"` chooses the read, and `modes` the rows.",
 		traits: {
@@ -31618,10 +31810,10 @@ ${[...lines, ...below].join("\n")}
 		});
 		return reads;
 	}
-	// www/pictures/on-demand/costs.ts
+	// www/features/figures/pictures/on-demand/costs.ts
 	init_lit_html();
-	init_appearance();
 	init_settings$1();
+	init_appearance();
 	init_format();
 	init_quorum();
 	/** A round trip of this time fills its row. It is fixed, so that bars of different moments can be compared. */
@@ -31730,12 +31922,12 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	// www/diagrams/flow/words.ts
+	init_phrase();
+	init_engine();
 	init_format();
 	init_operation();
 	init_operation_result();
 	init_setting_text();
-	init_engine();
-	init_phrase();
 	init_appearance();
 	init_members$1();
 	init_words();
@@ -31795,7 +31987,7 @@ ${[...lines, ...below].join("\n")}
 	/** Who asks, and in which term. */
 	function senderText(ui, { first }) {
 		const parts = [nameOf$1(ui, first.from)];
-		const term = termOf$1(first);
+		const term = termOf(first);
 		if (first.sent.event.type === "Duplicated") parts.push(labelOf$1(ui, "duplicate"));
 		else if (first.packet.type === "Forwarded") parts.push(labelOf$1(ui, "forwarded"));
 		else if (term !== null && !isHidden({ appearance: ui.appearance }, "term-numbers")) parts.push(labelOf$1(ui, "term #", term));
@@ -31855,7 +32047,7 @@ ${[...lines, ...below].join("\n")}
 			tone: "warning"
 		});
 		const term = entriesOf$2(round).at(-1)?.term;
-		if (isMajority(tally) && term !== void 0 && term !== termOf$1(round.first)) for (const text of [labelOf$1(ui, "not committed"), labelOf$1(ui, "entry of term #", term)]) remarks.push({
+		if (isMajority(tally) && term !== void 0 && term !== termOf(round.first)) for (const text of [labelOf$1(ui, "not committed"), labelOf$1(ui, "entry of term #", term)]) remarks.push({
 			text,
 			tone: "plain"
 		});
@@ -32042,8 +32234,8 @@ ${[...lines, ...below].join("\n")}
 		return servers.some(({ role, up, paused }) => role === "leader" && up && !paused) && servers.length > 1 && !isHidden({ appearance: ui.appearance }, "heartbeats") ? labelOf$1(ui, "heartbeats continue") : "";
 	}
 	// www/diagrams/flow/layout.ts
-	init_format();
 	init_engine();
+	init_format();
 	init_appearance();
 	init_geometry();
 	init_text_size();
@@ -32371,7 +32563,7 @@ ${[...lines, ...below].join("\n")}
 		const { ui, layout, seenSeq } = view;
 		const isAhead = line.seq >= view.seq;
 		const look = classes(`flow-${line.type}`, isAhead && "is-ahead");
-		if (line.type === "round") return b`<g class="${look} ${termClass(termOf$1(line.first) ?? 0)}">
+		if (line.type === "round") return b`<g class="${look} ${termClass(termOf(line.first) ?? 0)}">
       ${drawLifelines(line.lifelines, layout, layout.isStacked ? 18 : 0, heightOf(line, layout))}
       ${bracket ? drawBracket(line, bracket, view) : A$1}
       ${drawRound(line, isAhead ? {
@@ -32434,9 +32626,9 @@ ${[...lines, ...below].join("\n")}
 			} : null
 		};
 	}
-	// www/style/flow.css?inline
+	// www/diagrams/style/flow.css?inline
 	var flow_default$1 = ".flow .is-ahead {\n  opacity: .4;\n}\n\n.flow-head {\n  text-anchor: middle;\n  font-weight: 600;\n}\n\n.flow-foot, .flow-unsent, .flow-concurrent {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n}\n\n.flow-gap {\n  fill: var(--card);\n}\n\n.flow-label {\n  fill: var(--term-text);\n}\n\n.flow-by {\n  fill: var(--ink-faint);\n}\n\n.flow-rule {\n  stroke: var(--line);\n}\n\n.flow-lifeline {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-opacity: .6;\n}\n\n.flow-lifeline.of-leader {\n  stroke: var(--term-line);\n  stroke-width: 4px;\n  stroke-opacity: .3;\n}\n\n.flow-lifeline.is-paused {\n  stroke-dasharray: 1.5 4;\n  stroke-opacity: 1;\n}\n\n.flow-arcs {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-call.is-on-its-way > .flow-arcs {\n  stroke-dasharray: 3 3;\n}\n\n.flow-bracket, .flow-late, .flow-sign {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.4px;\n}\n\n.flow-cross {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\n.flow-tips, .flow-sender {\n  fill: var(--term);\n}\n\n.flow-sender text {\n  fill: var(--on-term);\n  text-anchor: middle;\n}\n\n.flow-mark :is(rect, circle) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-mark text {\n  fill: var(--term-text);\n  text-anchor: middle;\n}\n\n.flow-mark.is-accepted rect {\n  fill: var(--term-soft);\n}\n\n.flow-mark.says-no {\n  --term-line: var(--bad);\n  --term-text: var(--bad);\n}\n\n.flow-mark.is-refused rect {\n  fill: var(--bad-soft);\n}\n\n.flow :is(.is-on-its-way, .is-held, .is-reply-on-its-way, .is-reply-held, .is-reply-lost) rect {\n  stroke-dasharray: 2.5 2;\n}\n\n.flow :is(.is-ignored, .is-reply-ignored, .is-no-reply) {\n  --term-line: var(--ink-faint);\n  --term-text: var(--ink-faint);\n}\n\n.flow-remark {\n  fill: var(--ink-soft);\n}\n\n.flow-remark.at-end {\n  text-anchor: end;\n}\n\n.flow-remark.of-success {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.flow-remark.of-warning {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-remark.of-refusal {\n  fill: var(--bad);\n}\n\n.flow-band {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-band rect {\n  fill: var(--warn-soft);\n}\n\n.flow-band.is-repair {\n  fill: var(--good);\n}\n\n.flow-band.is-repair rect {\n  fill: var(--good-soft);\n}\n\n.flow-fold {\n  fill: var(--ink-soft);\n}\n\n.flow-fold rect {\n  fill: var(--quiet);\n}\n\n.flow-aside rect {\n  fill: var(--card);\n}\n";
-	// www/trace-queries/journal/series.ts
+	// www/diagrams/trace-queries/journal/series.ts
 	var Series = class {
 		#items = [];
 		get latest() {
@@ -32479,7 +32671,7 @@ ${[...lines, ...below].join("\n")}
 			return low;
 		}
 	};
-	// www/trace-queries/journal/operations.ts
+	// www/diagrams/trace-queries/journal/operations.ts
 	init_format();
 	init_operation();
 	init_excerpt();
@@ -32600,7 +32792,7 @@ ${[...lines, ...below].join("\n")}
 			onlyOn
 		};
 	}
-	// www/trace-queries/journal/journal.ts
+	// www/diagrams/trace-queries/journal/journal.ts
 	init_format();
 	init_quorum();
 	var ServerJournal = class {
@@ -32827,11 +33019,11 @@ ${[...lines, ...below].join("\n")}
 			if (proposed.configuration.outgoing.length === 0) this.members.add(atUs, proposed.configuration);
 		}
 	};
-	// www/trace-queries/flow/messages.ts
-	init_transmission();
+	// www/diagrams/trace-queries/flow/messages.ts
 	init_causes();
 	init_trace_reader();
 	init_format();
+	init_transmission();
 	init_excerpt();
 	var NEVER_HELD = [];
 	var FlowMessages = class {
@@ -32996,7 +33188,7 @@ ${[...lines, ...below].join("\n")}
 			};
 			this.#recent.set(message.from, [...recent.slice(-15), round]);
 			this.#results.begin(round);
-			if (round.kind === "read" || !isRoutine$3(message)) this.#rows.show(round);
+			if (round.kind === "read" || !isRoutine$2(message)) this.#rows.show(round);
 			return {
 				round,
 				mark,
@@ -33016,7 +33208,7 @@ ${[...lines, ...below].join("\n")}
 			if (isClient(mark.to) && !this.#awaited.has(opOf(round.first))) mark.ignoredSeq = seq;
 			const wasHeld = trip.holds.length > 0;
 			if (wasHeld || this.#rows.isAboveBand(round)) mark.lateSeq = Math.min(mark.lateSeq, seq);
-			if (wasHeld && !isRoutine$3(round.first)) this.#rows.show(round);
+			if (wasHeld && !isRoutine$2(round.first)) this.#rows.show(round);
 			if (wasHeld && round.seq < seq) {
 				const [from, to] = trip === mark.request ? [round.first.from, mark.to] : [mark.to, round.first.from];
 				this.#rows.addAside({
@@ -33096,7 +33288,7 @@ ${[...lines, ...below].join("\n")}
 	/** Whether a request has the kind, the term and the purpose of a round. */
 	function isSameRound(round, message) {
 		const { first, kind } = round;
-		if (kind !== kindOf(message) || termOf$1(first) !== termOf$1(message)) return false;
+		if (kind !== kindOf(message) || termOf(first) !== termOf(message)) return false;
 		if (first.sent.event.type !== message.sent.event.type) return false;
 		const [body, firstBody] = [bodyOf(message), bodyOf(first)];
 		if (body?.type === "InstallSnapshot" && firstBody?.type === "InstallSnapshot") return body.snapshot.lastIndex === firstBody.snapshot.lastIndex;
@@ -33104,11 +33296,11 @@ ${[...lines, ...below].join("\n")}
 		if (kind === "heartbeat" || kind === "read") return body.round === firstBody.round;
 		return body.prevLogIndex === firstBody.prevLogIndex && body.entries.length === firstBody.entries.length;
 	}
-	// www/trace-queries/flow/results.ts
+	// www/diagrams/trace-queries/flow/results.ts
+	init_format();
 	init_members$1();
 	init_words();
 	init_transmission();
-	init_format();
 	/** What a server knows until its role or term changes. */
 	var Tenure = class {
 		role;
@@ -33146,7 +33338,7 @@ ${[...lines, ...below].join("\n")}
 		begin(round) {
 			const { kind, id, first } = round;
 			const tenure = this.#tenureOf(first.from);
-			if (first.sent.event.type === "Duplicated" || tenure.term !== termOf$1(first)) return;
+			if (first.sent.event.type === "Duplicated" || tenure.term !== termOf(first)) return;
 			const { last } = indexesOf(round);
 			if (isElection(round) && tenure.role === (kind === "vote" ? "candidate" : "preCandidate")) {
 				tenure.election = round;
@@ -33164,7 +33356,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		receiveReply(round, mark, seq) {
 			const { role, term } = this.#tenureOf(round.first.from);
-			if (role !== "leader" || term !== termOf$1(round.first)) return;
+			if (role !== "leader" || term !== termOf(round.first)) return;
 			if (round.kind === "append") this.#countCopies(round, seq);
 			if (round.kind !== "read" || mark.refusal?.type === "StaleTerm") return;
 			const counted = round.tally?.counted.set(mark.to, seq);
@@ -33229,7 +33421,7 @@ ${[...lines, ...below].join("\n")}
 					break;
 				case "Progress":
 					tenure.followers.set(serverName(note.follower), note);
-					if (trigger?.kind === "append" && termOf$1(trigger.first) === tenure.term) this.#countCopies(trigger, seq);
+					if (trigger?.kind === "append" && termOf(trigger.first) === tenure.term) this.#countCopies(trigger, seq);
 					break;
 				case "QuorumLost":
 					tenure.hasLostQuorum = true;
@@ -33330,7 +33522,7 @@ ${[...lines, ...below].join("\n")}
 			return tenure;
 		}
 	};
-	// www/scenario/direct-write.ts
+	// www/run/scenario/direct-write.ts
 	/** The leader then sends an entry only from its disk, so there is a moment at which no other server can get it. */
 	var STORAGE = {
 		name: "storage",
@@ -33350,7 +33542,7 @@ ${[...lines, ...below].join("\n")}
 		const isDelivery = command.type === "plan" && command.handling === "deliver" && command.kind === "Request";
 		return (isSetting || isDelivery) && script.some((line) => line.atUs === atUs && line.command.type === "operation");
 	}
-	// www/trace-queries/flow/folder.ts
+	// www/diagrams/trace-queries/flow/folder.ts
 	init_words();
 	init_transmission();
 	/** An episode is judged when it has ended, or when this many follow it. A paused server would otherwise stop all folding. */
@@ -33506,7 +33698,7 @@ ${[...lines, ...below].join("\n")}
 		return of.includes("elections") || ops.length > 1 && ops.every((op) => op === ops[0]);
 	}
 	/** Pre-votes raise no term, so they belong to none. */
-	var electionTerm = (row) => row.type === "round" && row.kind === "vote" ? termOf$1(row.first) : null;
+	var electionTerm = (row) => row.type === "round" && row.kind === "vote" ? termOf(row.first) : null;
 	/** Equal for rows that have ended alike, whatever their values, their terms, and the fates of single messages. */
 	function outcomeOf$1(row) {
 		if (row.type !== "round") return row.type === "aside" ? row.content.kind : row.type;
@@ -33521,7 +33713,7 @@ ${[...lines, ...below].join("\n")}
 		return `${kind} ${row.tally === null} ${marks.some(({ isRefused }) => isRefused)}`;
 	}
 	var resultKey = (result) => result.kind === "leads" ? `${result.server} leads` : result.kind;
-	// www/trace-queries/flow/rows.ts
+	// www/diagrams/trace-queries/flow/rows.ts
 	init_format();
 	var BANDS = /* @__PURE__ */ new Set([
 		"Crashed",
@@ -33699,7 +33891,7 @@ ${[...lines, ...below].join("\n")}
 		if (earlier.kind === "read-index") return false;
 		return isUnderWay(earlier, later.id) && earlier.results.every(({ seq }) => seq > later.id);
 	}
-	// www/trace-queries/flow/reader.ts
+	// www/diagrams/trace-queries/flow/reader.ts
 	/** The engine decodes its trace in chunks of this many events. */
 	var CHUNK$1 = 512;
 	var FlowReader = class {
@@ -33750,7 +33942,7 @@ ${[...lines, ...below].join("\n")}
 			return events.at(-1)?.seq === this.seq - 1 && this.seq < endSeq;
 		}
 	};
-	// www/trace-queries/flow/live.ts
+	// www/diagrams/trace-queries/flow/live.ts
 	init_excerpt();
 	/** How long one frame may read. Only a jump or a link leaves more than a few events to read. */
 	var BUDGET_MS = 25;
@@ -33793,7 +33985,7 @@ ${[...lines, ...below].join("\n")}
 		const pastOf = ({ settings, script }) => JSON.stringify([settings, script.filter(({ atUs, command }) => atUs <= untilUs && command.type !== "end")]);
 		return a === b || pastOf(a) === pastOf(b);
 	}
-	// www/pictures/flow-lines.ts
+	// www/features/figures/pictures/flow-lines.ts
 	init_appearance();
 	init_fields();
 	function requireFlow(name, scenario, request) {
@@ -33814,15 +34006,15 @@ ${[...lines, ...below].join("\n")}
 		if (line.kind === "heartbeat" && line.results.length === 0 && isHidden(ui, "heartbeats")) return false;
 		return !isHidden(ui, line.first.from) && line.marks.some(({ to }) => !isHidden(ui, to));
 	}
-	// www/pictures/on-demand/flow.ts
+	// www/features/figures/pictures/on-demand/flow.ts
 	init_lit_html();
-	init_appearance();
-	init_client();
-	init_transmission();
 	init_scenario();
 	init_sliced();
-	init_format();
+	init_appearance();
+	init_client();
 	init_excerpt();
+	init_transmission();
+	init_format();
 	var flow_default = {
 		about: "the message flow of the clip: one row for each round, with its answers and its result",
 		traits: { time: "clip" },
@@ -34170,6 +34362,8 @@ ${[...lines, ...below].join("\n")}
         aria-label="${titleText(ui, ["Moves", []])}. ${description}">${rows}</svg>`
 		};
 	}
+	// www/diagrams/style/moves.css?inline
+	var moves_default$1 = ".move-back {\n  fill: none;\n}\n\n.move-rule {\n  stroke: var(--line);\n}\n\n.move-badge {\n  fill: var(--quiet-hover);\n}\n\n.move-number {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-weight: 600;\n}\n\n.move-title {\n  font-weight: 600;\n}\n\n.move-outcome, .move-omitted {\n  fill: var(--ink-soft);\n}\n\n.move-good {\n  fill: var(--good);\n}\n\n.move-warning {\n  fill: var(--warn);\n}\n\n.move-bad {\n  fill: var(--bad);\n}\n\n.move-earlier-bar, .move-earlier, .is-current > .move-badge {\n  fill: var(--accent);\n}\n\n.is-current > .move-back {\n  fill: var(--accent-soft);\n}\n\n.is-current > .move-number {\n  fill: var(--on-accent);\n}\n\n.is-later > .move-title, .is-later > .move-outcome > tspan {\n  fill: var(--ink-faint);\n  font-weight: 400;\n}\n\n.is-later > .move-badge {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\n.is-struck-out > .move-badge {\n  stroke-dasharray: 2.5 2.5;\n}\n\n.is-struck-out > .move-title {\n  text-decoration: line-through;\n}\n";
 	// scenarios/systems/clickhouse-keeper.raft?raw&bare
 	var clickhouse_keeper_default = "\nraft 1\ntitle ClickHouse Keeper\nset election-timeout 1s..2s\nset heartbeat 500ms\nset max-entries 100\nset inflight 1\nset pre-vote on\nset check-quorum on\nset reads stale\nset snapshot-every 100000\nset snapshot-keep 100000\nset storage parallel\nset membership when-applied\nset repair conflict-hint\nset forwarding on\nset promote-at 0%\n";
 	// scenarios/systems/cockroachdb.raft?raw&bare
@@ -34208,35 +34402,35 @@ ${[...lines, ...below].join("\n")}
 	var vault_default = "\nraft 1\ntitle Vault\nset election-timeout 5s..10s\nset heartbeat 75ms\nset max-entries 64\nset inflight 2\nset pre-vote on\nset check-quorum on\nset stickiness on\nset reads leader-local\nset snapshot-every 8192\nset snapshot-keep 10240\nset storage write-first\nset follower-timer polling\nset sticky-until own-timeout\nset quorum-timeout 2500ms\nset resume-order random\nset repair conflict-hint\nset forwarding on\nset read-forwarding on\nset promote-at 90%\n";
 	// scenarios/systems/order?raw
 	var order_raw_default = "etcd               etcd\nk3s                K3s\nconsul             Consul server\nvault              Vault\ndocker-swarm       Docker Swarm\nkafka              Kafka KRaft\nclickhouse-keeper  ClickHouse Keeper\ncockroachdb        CockroachDB\ntikv               TiKV\ndatabend           Databend\nmongodb            MongoDB\nnats               NATS JetStream\nrabbitmq           RabbitMQ quorum queues\nhashicorp-raft     hashicorp/raft\nopenraft           openraft\nraft-rs            raft-rs, the library\nlogcabin           LogCabin\npaper              Raft, the paper\n";
-	// www/scenario/system-presets.ts
+	// www/run/scenario/system-presets.ts
 	init_engine$1();
 	init_settings$1();
 	init_settings$2();
 	var TEXTS = /* #__PURE__ */ Object.assign({
-		"../../scenarios/systems/clickhouse-keeper.raft": clickhouse_keeper_default,
-		"../../scenarios/systems/cockroachdb.raft": cockroachdb_default,
-		"../../scenarios/systems/consul.raft": consul_default,
-		"../../scenarios/systems/databend.raft": databend_default,
-		"../../scenarios/systems/docker-swarm.raft": docker_swarm_default,
-		"../../scenarios/systems/etcd.raft": etcd_default,
-		"../../scenarios/systems/hashicorp-raft.raft": hashicorp_raft_default,
-		"../../scenarios/systems/k3s.raft": k3s_default,
-		"../../scenarios/systems/kafka.raft": kafka_default,
-		"../../scenarios/systems/logcabin.raft": logcabin_default,
-		"../../scenarios/systems/mongodb.raft": mongodb_default,
-		"../../scenarios/systems/nats.raft": nats_default,
-		"../../scenarios/systems/openraft.raft": openraft_default,
-		"../../scenarios/systems/paper.raft": paper_default,
-		"../../scenarios/systems/rabbitmq.raft": rabbitmq_default,
-		"../../scenarios/systems/raft-rs.raft": raft_rs_default,
-		"../../scenarios/systems/tikv.raft": tikv_default,
-		"../../scenarios/systems/vault.raft": vault_default
+		"../../../scenarios/systems/clickhouse-keeper.raft": clickhouse_keeper_default,
+		"../../../scenarios/systems/cockroachdb.raft": cockroachdb_default,
+		"../../../scenarios/systems/consul.raft": consul_default,
+		"../../../scenarios/systems/databend.raft": databend_default,
+		"../../../scenarios/systems/docker-swarm.raft": docker_swarm_default,
+		"../../../scenarios/systems/etcd.raft": etcd_default,
+		"../../../scenarios/systems/hashicorp-raft.raft": hashicorp_raft_default,
+		"../../../scenarios/systems/k3s.raft": k3s_default,
+		"../../../scenarios/systems/kafka.raft": kafka_default,
+		"../../../scenarios/systems/logcabin.raft": logcabin_default,
+		"../../../scenarios/systems/mongodb.raft": mongodb_default,
+		"../../../scenarios/systems/nats.raft": nats_default,
+		"../../../scenarios/systems/openraft.raft": openraft_default,
+		"../../../scenarios/systems/paper.raft": paper_default,
+		"../../../scenarios/systems/rabbitmq.raft": rabbitmq_default,
+		"../../../scenarios/systems/raft-rs.raft": raft_rs_default,
+		"../../../scenarios/systems/tikv.raft": tikv_default,
+		"../../../scenarios/systems/vault.raft": vault_default
 	});
 	var presets;
 	/** The systems, in the order of the file `order`. The engine must be loaded. */
 	function systemPresets() {
 		presets ??= Array.from(order_raw_default.matchAll(/^(\S+) +(.+)$/gm), ([, file = "", name = ""]) => {
-			const text = TEXTS[`../../scenarios/systems/${file}.raft`] ?? "";
+			const text = TEXTS[`../../../scenarios/systems/${file}.raft`] ?? "";
 			return {
 				id: file,
 				name,
@@ -34262,7 +34456,7 @@ ${[...lines, ...below].join("\n")}
 		const others = now.filter((setting) => !isWriteSetting(setting));
 		return systemPresets().find((system) => hasAll(now, settingsLike(system, others)))?.name ?? null;
 	}
-	// www/scenario/preset-caveat.ts
+	// www/run/scenario/preset-caveat.ts
 	init_scenario();
 	init_phrases();
 	/** K3s embeds etcd. */
@@ -34274,76 +34468,7 @@ ${[...lines, ...below].join("\n")}
 		if (!RUNNING_ETCD.includes(systemLike(settings) ?? "")) return null;
 		return phraseOf("a preset only sets values: a real etcd member that has lost its disk cannot rejoin until it is removed and added again");
 	}
-	// www/moves/names.ts
-	/** False for clients, and for the word `leader`, which the engine resolves by itself. */
-	var isServerId = (name) => name.startsWith("S");
-	// www/moves/sides.ts
-	/** Each old side lives on in the new one that has most of its servers. Everybody else has moved. */
-	function sideChanges(before, after) {
-		const overlaps = before.flatMap((old) => after.map((side) => ({
-			old,
-			side,
-			shared: side.filter((name) => old.includes(name))
-		})));
-		const serverCount = (names) => names.filter(isServerId).length;
-		overlaps.sort((a, b) => serverCount(b.shared) - serverCount(a.shared) || b.shared.length - a.shared.length);
-		const continued = /* @__PURE__ */ new Set();
-		const stayers = /* @__PURE__ */ new Map();
-		for (const { old, side, shared } of overlaps) {
-			if (continued.has(old) || stayers.has(side)) continue;
-			continued.add(old);
-			stayers.set(side, shared);
-		}
-		return after.map((side) => {
-			const stayed = stayers.get(side) ?? [];
-			return {
-				stayed,
-				arrived: side.filter((name) => !stayed.includes(name))
-			};
-		});
-	}
-	// www/moves/stated-move.ts
-	/** `null` if the line is missing or unknown, or if the steps do something else. */
-	function statedMove({ words, steps }) {
-		const [move, last] = [readMove(words), steps.at(-1)];
-		if (!move || !last) return null;
-		if (!MOVES[move[0]].preparation && steps.length > (clientOf$2(move) ? 2 : 1)) return null;
-		const lines = [lineOf$2(move), `try ${lineOf$2(move)}`];
-		try {
-			return lines.includes(last.text) || lines.some((line) => canonical(line) === canonical(last.text)) ? move : null;
-		} catch (thrown) {
-			if (isRefusal$1(thrown)) return null;
-			throw thrown;
-		}
-	}
-	var LARGEST_CLUSTER, canonical, captionClause;
-	var init_stated_move = __esmMin((() => {
-		init_engine$1();
-		init_kinds();
-		/** Has every server and client that a step can name. */
-		LARGEST_CLUSTER = "raft 1\nservers 101\nclients 9";
-		canonical = (step) => editScenario(LARGEST_CLUSTER, { steps: [step] });
-		/** An author's caption as the name of its move. It gets its full stop back where it is read as a sentence. The built-in scenarios' captions are labels. */
-		captionClause = (caption) => ({
-			type: "command",
-			words: [`${caption.replace(/[.。]$/, "")}|caption`, []]
-		});
-	}));
-	// www/moves/typed/to-commands.ts
-	init_engine$1();
-	init_stated_move();
-	init_kinds();
-	/** `null` for a move that exists only while time waits. */
-	function commandsFor(move) {
-		if (!(move[0] in TIMED_MOVES)) return null;
-		try {
-			return parseCommands(LARGEST_CLUSTER, lineOf$2(move));
-		} catch (thrown) {
-			if (isRefusal$1(thrown)) return null;
-			throw thrown;
-		}
-	}
-	// www/moves/verbs.ts
+	// www/run/explain/verbs.ts
 	/** Each row has the label of a move's name, and that of its button if it is shorter. The keys of the faults are their commands. */
 	var VERBS = {
 		crash: ["crash #"],
@@ -34381,7 +34506,76 @@ ${[...lines, ...below].join("\n")}
 		read: ["read #"],
 		delete: ["delete #"]
 	};
-	// www/moves/list/phrases.ts
+	// www/stage/moves/names.ts
+	/** False for clients, and for the word `leader`, which the engine resolves by itself. */
+	var isServerId = (name) => name.startsWith("S");
+	// www/stage/moves/sides.ts
+	/** Each old side lives on in the new one that has most of its servers. Everybody else has moved. */
+	function sideChanges(before, after) {
+		const overlaps = before.flatMap((old) => after.map((side) => ({
+			old,
+			side,
+			shared: side.filter((name) => old.includes(name))
+		})));
+		const serverCount = (names) => names.filter(isServerId).length;
+		overlaps.sort((a, b) => serverCount(b.shared) - serverCount(a.shared) || b.shared.length - a.shared.length);
+		const continued = /* @__PURE__ */ new Set();
+		const stayers = /* @__PURE__ */ new Map();
+		for (const { old, side, shared } of overlaps) {
+			if (continued.has(old) || stayers.has(side)) continue;
+			continued.add(old);
+			stayers.set(side, shared);
+		}
+		return after.map((side) => {
+			const stayed = stayers.get(side) ?? [];
+			return {
+				stayed,
+				arrived: side.filter((name) => !stayed.includes(name))
+			};
+		});
+	}
+	// www/stage/moves/stated-move.ts
+	/** `null` if the line is missing or unknown, or if the steps do something else. */
+	function statedMove({ words, steps }) {
+		const [move, last] = [readMove(words), steps.at(-1)];
+		if (!move || !last) return null;
+		if (!MOVES[move[0]].preparation && steps.length > (clientOf$2(move) ? 2 : 1)) return null;
+		const lines = [lineOf$2(move), `try ${lineOf$2(move)}`];
+		try {
+			return lines.includes(last.text) || lines.some((line) => canonical(line) === canonical(last.text)) ? move : null;
+		} catch (thrown) {
+			if (isRefusal$1(thrown)) return null;
+			throw thrown;
+		}
+	}
+	var LARGEST_CLUSTER, canonical, captionClause;
+	var init_stated_move = __esmMin((() => {
+		init_engine$1();
+		init_kinds();
+		/** Has every server and client that a step can name. */
+		LARGEST_CLUSTER = "raft 1\nservers 101\nclients 9";
+		canonical = (step) => editScenario(LARGEST_CLUSTER, { steps: [step] });
+		/** An author's caption as the name of its move. It gets its full stop back where it is read as a sentence. The built-in scenarios' captions are labels. */
+		captionClause = (caption) => ({
+			type: "command",
+			words: [`${caption.replace(/[.。]$/, "")}|caption`, []]
+		});
+	}));
+	// www/stage/moves/typed/to-commands.ts
+	init_engine$1();
+	init_stated_move();
+	init_kinds();
+	/** `null` for a move that exists only while time waits. */
+	function commandsFor(move) {
+		if (!(move[0] in TIMED_MOVES)) return null;
+		try {
+			return parseCommands(LARGEST_CLUSTER, lineOf$2(move));
+		} catch (thrown) {
+			if (isRefusal$1(thrown)) return null;
+			throw thrown;
+		}
+	}
+	// www/stage/moves/list/phrases.ts
 	init_format();
 	init_phrases();
 	/** A longer list ends with the number of the rest. */
@@ -34406,7 +34600,7 @@ ${[...lines, ...below].join("\n")}
 		if (items.length <= most) return listOf$1(items);
 		return listOf$1([...items.slice(0, most - 1), phrase$1("# more", items.length - most + 1)]);
 	}
-	// www/moves/list/step-heading.ts
+	// www/stage/moves/list/step-heading.ts
 	init_kinds();
 	/** Stands for a value in the line of a move. */
 	var SLOT = /_(\d)_/g;
@@ -34437,14 +34631,14 @@ ${[...lines, ...below].join("\n")}
 		}
 		return null;
 	}
-	// www/moves/list/heading.ts
+	// www/stage/moves/list/heading.ts
 	init_engine$1();
 	init_settings$1();
+	init_settings$2();
 	init_format();
 	init_operation();
 	init_phrases();
 	init_setting_text();
-	init_settings$2();
 	init_stated_move();
 	init_kinds();
 	var say = (verb, ...values) => [VERBS[verb][0], ...values];
@@ -34663,10 +34857,10 @@ ${[...lines, ...below].join("\n")}
 		if (value === "on" || value === "off") return [`turn ${value} #`, subjectOf$3(change)];
 		return ["set #", phrase$1("# to #", subjectOf$3(change), valueWords(change))];
 	}
-	// www/moves/move-name.ts
+	// www/stage/moves/move-name.ts
 	init_message_rows();
-	init_engine();
 	init_excerpt();
+	init_engine();
 	init_run_moves();
 	/** The session must be simulated until just before the move. Its playhead stays, and may be anywhere. */
 	function nameOfMove(move, session) {
@@ -34708,7 +34902,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return phrase$1("a message");
 	}
-	// www/moves/rule-sets.ts
+	// www/stage/moves/rule-sets.ts
 	init_scenario();
 	/** URLs of *Your own case* contain these names. */
 	var RULE_OPTIONS = [
@@ -34742,7 +34936,7 @@ ${[...lines, ...below].join("\n")}
 			return given.findLast(({ setting }) => setting.name === name)?.setting.value === value;
 		});
 	}
-	// www/moves/list/outcome.ts
+	// www/stage/moves/list/outcome.ts
 	init_scenario();
 	init_settings$1();
 	init_format();
@@ -35063,7 +35257,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return facts;
 	}
-	// www/moves/list/difference.ts
+	// www/stage/moves/list/difference.ts
 	init_operation();
 	function differenceOf(earlier, present) {
 		let gone = missingFrom(present, earlier);
@@ -35123,10 +35317,10 @@ ${[...lines, ...below].join("\n")}
 			case "leads-again": return fact.kind;
 		}
 	}
-	// www/moves/list/outcome-words.ts
+	// www/stage/moves/list/outcome-words.ts
+	init_engine();
 	init_operation();
 	init_phrases();
-	init_engine();
 	function outcomeSentences(outcome, isAboutOperations) {
 		let told = mainFacts(outcome).map((fact) => "hasWonEarlier" in fact ? {
 			kind: "stays",
@@ -35296,7 +35490,7 @@ ${[...lines, ...below].join("\n")}
 		if (fact.kind === "no-leader" && fact.since === "start") return "plain";
 		return TONES[fact.kind === "count" ? fact.of : fact.kind] ?? "plain";
 	}
-	// www/moves/list/move-list.ts
+	// www/stage/moves/list/move-list.ts
 	init_run_moves();
 	init_stated_move();
 	init_kinds();
@@ -35394,13 +35588,11 @@ ${[...lines, ...below].join("\n")}
 			return earlierSentences(differenceOf(row.outcome, outcomeOf(this.journal, move, comparedUs)), rulesPhrase(earlier.rules, rulesOf(this.scenario)), row.servers, row.outcome.leaderBefore);
 		}
 	};
-	// www/style/moves.css?inline
-	var moves_default$1 = ".move-back {\n  fill: none;\n}\n\n.move-rule {\n  stroke: var(--line);\n}\n\n.move-badge {\n  fill: var(--quiet-hover);\n}\n\n.move-number {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-weight: 600;\n}\n\n.move-title {\n  font-weight: 600;\n}\n\n.move-outcome, .move-omitted {\n  fill: var(--ink-soft);\n}\n\n.move-good {\n  fill: var(--good);\n}\n\n.move-warning {\n  fill: var(--warn);\n}\n\n.move-bad {\n  fill: var(--bad);\n}\n\n.move-earlier-bar, .move-earlier, .is-current > .move-badge {\n  fill: var(--accent);\n}\n\n.is-current > .move-back {\n  fill: var(--accent-soft);\n}\n\n.is-current > .move-number {\n  fill: var(--on-accent);\n}\n\n.is-later > .move-title, .is-later > .move-outcome > tspan {\n  fill: var(--ink-faint);\n  font-weight: 400;\n}\n\n.is-later > .move-badge {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\n.is-struck-out > .move-badge {\n  stroke-dasharray: 2.5 2.5;\n}\n\n.is-struck-out > .move-title {\n  text-decoration: line-through;\n}\n";
-	// www/pictures/on-demand/moves.ts
+	// www/features/figures/pictures/on-demand/moves.ts
 	init_lit_html();
 	init_sliced();
-	init_run_moves();
 	init_excerpt();
+	init_run_moves();
 	var moves_default = {
 		about: "the numbered moves of a run with times or with Move by move, each with its outcome",
 		traits: { time: "clip" },
@@ -35501,7 +35693,7 @@ ${[...lines, ...below].join("\n")}
 			return movesDiagram(excerptOf(contentsOf(moves, lines, view), moves.length - 1, view.layout, COMPACT_HEIGHT), view, null);
 		});
 	}
-	// www/pictures/on-demand/reads.ts
+	// www/features/figures/pictures/on-demand/reads.ts
 	init_lit_html();
 	var reads_default$1 = {
 		about: "the whole run in each read mode",
@@ -35811,8 +36003,8 @@ ${[...lines, ...below].join("\n")}
 		});
 	}
 	// www/diagrams/roles/places.ts
-	init_quorum();
 	init_engine();
+	init_quorum();
 	init_appearance();
 	init_islands();
 	init_text_size();
@@ -36056,11 +36248,11 @@ ${[...lines, ...below].join("\n")}
     <text class="name" data-name=${editableName(ui, isOne ? server.id : void 0)} y=${hasTerm ? -1 : 4} font-size=${12}>${fitted([name], tokenWidth - 8, 12, true)}</text>
     ${hasTerm ? b`<text class="in-term" y="10.5" font-size="11">${fitted(terms, width - 12)}</text>` : A$1}</g>`;
 	}
-	// www/style/roles.css?inline
+	// www/diagrams/style/roles.css?inline
 	var roles_default$1 = "svg.roles {\n  text-anchor: middle;\n}\n\nsvg.roles .role-state rect {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n  stroke-width: 1.4px;\n}\n\nsvg.roles :is(.role-state, .taken) text, svg.roles .token .name {\n  font-weight: 700;\n}\n\nsvg.roles .no-role rect {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.roles .no-role text {\n  text-anchor: start;\n  fill: var(--ink-soft);\n}\n\nsvg.roles .transition .shaft {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-linecap: round;\n}\n\nsvg.roles .transition .tip {\n  fill: var(--ink-faint);\n}\n\nsvg.roles .transition text {\n  fill: var(--ink-soft);\n}\n\nsvg.roles .transition.taken .shaft {\n  stroke: var(--term-line);\n  stroke-width: 2.8px;\n}\n\nsvg.roles .transition.taken .tip {\n  fill: var(--term);\n}\n\nsvg.roles .transition.taken text, svg.roles .token .in-term {\n  fill: var(--term-text);\n}\n\nsvg.roles .token rect {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.8px;\n}\n\nsvg.roles .token:is(.candidate, .preCandidate) rect {\n  stroke-dasharray: 4 3;\n}\n\nsvg.roles .token.leader rect {\n  fill: var(--term);\n}\n\nsvg.roles .token.leader :is(.name, .in-term) {\n  fill: var(--on-term);\n}\n\nsvg.roles .token.is-down rect {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.roles .token.is-down :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n";
-	// www/trace-queries/role-changes.ts
-	init_transmission();
+	// www/diagrams/trace-queries/role-changes.ts
 	init_format();
+	init_transmission();
 	/** The last move of each server that has made one. */
 	function roleChangesIn(session) {
 		return tracked((known, sinceUs, now) => {
@@ -36135,12 +36327,12 @@ ${[...lines, ...below].join("\n")}
 		const previous = trace.event(became.seq - 1)?.event;
 		return previous?.type === "Noted" && previous.note.type === "QuorumLost" ? "loses its majority" : "is removed";
 	}
-	// www/pictures/on-demand/roles.ts
+	// www/features/figures/pictures/on-demand/roles.ts
 	init_lit_html();
 	init_scenario();
 	init_settings$1();
-	init_format();
 	init_engine();
+	init_format();
 	var roles_default = {
 		about: "each server in its role, and the arrow that brought it there, as in the paper's Figure 4",
 		traits: {
@@ -36432,7 +36624,7 @@ ${[...lines, ...below].join("\n")}
 		const receivedBy = (id) => others.filter(({ arrow, arrives }) => arrow.to === id && isBetween(arrives));
 		const sends = (id) => others.some(({ arrow, leaves }) => arrow.from === id && isBetween(leaves));
 		const canArriveEarly = !hasNote(to) && receivedBy(to).length === 0 && !sends(to);
-		const isHarmless = ({ arrow: { message: other } }) => termOf$1(other) === termOf$1(message) && !(isVote$1(message) && bodyOf(other)?.type === "AppendEntries");
+		const isHarmless = ({ arrow: { message: other } }) => termOf(other) === termOf(message) && !(isVote$1(message) && bodyOf(other)?.type === "AppendEntries");
 		if (!hasNote(from) && receivedBy(from).every(isHarmless) && (isReply(message.packet) || !canArriveEarly)) {
 			ends.leaves = ends.arrives;
 			return "arrival";
@@ -36937,7 +37129,7 @@ ${[...lines, ...below].join("\n")}
 		const { sent, end, isHeld } = arrow.message;
 		const endUs = end?.atUs ?? Math.min(lastUs, "arrivesUs" in sent.event ? sent.event.arrivesUs : lastUs);
 		const isLost = end?.event.type === "Lost" && endUs <= ui.atUs;
-		const term = arrow.message.packet.type === "TwoPhase" ? 1 : termOf$1(arrow.message);
+		const term = arrow.message.packet.type === "TwoPhase" ? 1 : termOf(arrow.message);
 		const travelled = (atUs) => partOf(points, atUs >= endUs ? 1 : clamp$1((atUs - sent.atUs) / (endUs - sent.atUs), .05, 1));
 		const line = (atUs) => lineWithGaps(travelled(atUs), points.length > 2 ? labels : []);
 		const back = (arrow.reply?.end?.atUs ?? 1e400) <= ui.atUs ? tipOf(points.toReversed(), false) : "";
@@ -36978,9 +37170,9 @@ ${[...lines, ...below].join("\n")}
 		const back = 7 * Math.sign(from.x - to.x);
 		return back === 0 ? `${start}m-4 -7l4 7l4 -7` : `${start}m${back} -4l${-back} 4l${back} 4`;
 	}
-	// www/style/sequence.css?inline
+	// www/diagrams/style/sequence.css?inline
 	var sequence_default$1 = ".picture.sequence {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term-line);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .section-banner {\n  text-anchor: start;\n  font-weight: 600;\n}\n\n.sequence .section-banner rect {\n  fill: var(--quiet);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n\n.sequence .bolt {\n  fill: var(--bad);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\n.picture.sequence .step circle {\n  fill: var(--ink);\n}\n\n.picture.sequence .step text {\n  fill: var(--card);\n  stroke: none;\n  font-weight: 700;\n}\n\n.picture.sequence .surplus .step circle {\n  fill: var(--ink-faint);\n}\n";
-	// www/trace-queries/sequence/author.ts
+	// www/diagrams/trace-queries/sequence/author.ts
 	init_say_lines();
 	init_excerpt();
 	/** A banner heads the events of its instant. The caption that is showing when the diagram begins comes first. */
@@ -37027,7 +37219,7 @@ ${[...lines, ...below].join("\n")}
 			};
 		});
 	}
-	// www/explain/two-phase-messages.ts
+	// www/run/explain/two-phase-messages.ts
 	/** The sender, the receiver and the name of a message, such as `decision to commit C1.7`. */
 	function twoPhaseNoun({ from, to, transaction, body }) {
 		const name = {
@@ -37058,12 +37250,12 @@ ${[...lines, ...below].join("\n")}
 		/** The name of a transaction: `C1.7`. */
 		transactionName = ({ client, number }) => `C${client}.${number}`;
 	}));
-	// www/trace-queries/sequence/notes.ts
+	// www/diagrams/trace-queries/sequence/notes.ts
 	init_two_phase_messages();
-	init_members$1();
-	init_transmission();
 	init_format();
 	init_operation();
+	init_members$1();
+	init_transmission();
 	/** Which copies of an entry a server knew of when it committed the entry. `null` if it is not the leader that created it. */
 	function commitOf(trace, committed, index) {
 		const counted = confirmationsOf(trace, committed, index);
@@ -37268,10 +37460,10 @@ ${[...lines, ...below].join("\n")}
 			default: return null;
 		}
 	}
-	// www/trace-queries/sequence/follow.ts
-	init_transmission();
+	// www/diagrams/trace-queries/sequence/follow.ts
 	init_format();
 	init_quorum();
+	init_transmission();
 	init_excerpt();
 	var OperationMessages = class {
 		all = /* @__PURE__ */ new Set();
@@ -37381,8 +37573,8 @@ ${[...lines, ...below].join("\n")}
 			const [first] = appends;
 			if (first === void 0) return;
 			const oldRound = roundBefore(trace, first);
-			const fresh = new Set(appends.filter((one) => termOf$1(one) === termOf$1(first) && roundOf(one) > oldRound));
-			const confirmation = confirmationBy(trace, trace.messages.filter((one) => one.request && fresh.has(one.request) && termOf$1(one) === termOf$1(first) && arrivalOf(one) < repliedSeq).sort((a, b) => arrivalOf(a) - arrivalOf(b)));
+			const fresh = new Set(appends.filter((one) => termOf(one) === termOf(first) && roundOf(one) > oldRound));
+			const confirmation = confirmationBy(trace, trace.messages.filter((one) => one.request && fresh.has(one.request) && termOf(one) === termOf(first) && arrivalOf(one) < repliedSeq).sort((a, b) => arrivalOf(a) - arrivalOf(b)));
 			const lastRound = confirmation ? Math.max(...confirmation.replies.map(roundOf)) : 1e400;
 			const attempts = this.#add((one) => fresh.has(one) && one.purpose !== "entries" && roundOf(one) <= lastRound);
 			if (confirmation) this.#decide(confirmation, attempts);
@@ -37439,10 +37631,10 @@ ${[...lines, ...below].join("\n")}
 		if (packet.type === "Response") return packet.reply.type === "Done";
 		return body?.type === "ReadIndexReply" && body.index !== null;
 	}
-	// www/trace-queries/sequence/heartbeats.ts
-	init_transmission();
+	// www/diagrams/trace-queries/sequence/heartbeats.ts
 	init_format();
 	init_quorum();
+	init_transmission();
 	function effectsOf(trace) {
 		const [first, last] = [trace.events[0], trace.events.at(-1)];
 		if (!first || !last) return [];
@@ -37529,7 +37721,7 @@ ${[...lines, ...below].join("\n")}
 			replies.set(reply.from, reply);
 			const after = this.#confirmed(seq, reply.to, [...replies.values()]);
 			if (!after || after.round === before?.round) return null;
-			const lease = this.#leases.find(({ server, term, fromUs, toUs }) => server === reply.to && term === termOf$1(reply) && fromUs <= atUs && atUs <= toUs);
+			const lease = this.#leases.find(({ server, term, fromUs, toUs }) => server === reply.to && term === termOf(reply) && fromUs <= atUs && atUs <= toUs);
 			if (!lease || this.#trace.source.roleAt(seq, serverNumber(reply.to))?.role !== "leader") return null;
 			const { count, causes } = after;
 			return {
@@ -37545,7 +37737,7 @@ ${[...lines, ...below].join("\n")}
 			};
 		}
 		#repliesWith(reply) {
-			const key = `${reply.to} ${termOf$1(reply)}`;
+			const key = `${reply.to} ${termOf(reply)}`;
 			const replies = this.#replies.get(key) ?? /* @__PURE__ */ new Map();
 			this.#replies.set(key, replies);
 			return replies;
@@ -37570,7 +37762,7 @@ ${[...lines, ...below].join("\n")}
 			return null;
 		}
 	};
-	// www/trace-queries/sequence/losses.ts
+	// www/diagrams/trace-queries/sequence/losses.ts
 	/** Each write takes several rows, so a diagram has room for no more. */
 	var MOST_NOTES = 12;
 	function lossNotes({ source, events }) {
@@ -37593,7 +37785,7 @@ ${[...lines, ...below].join("\n")}
 			};
 		});
 	}
-	// www/trace-queries/sequence/content.ts
+	// www/diagrams/trace-queries/sequence/content.ts
 	init_transmission();
 	init_choice();
 	/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
@@ -37613,7 +37805,7 @@ ${[...lines, ...below].join("\n")}
 			const late = event.type === "Noted" && event.note.type === "Ignored" && event.note.because === "notWaiting" ? trace.triggerOf(traced) : null;
 			if (late) surplus.add(late);
 			const asked = late?.isHeld ? null : late?.request;
-			if (late && asked && isRoutine$3(asked) && asked.purpose !== "readRound" && !asked.isHeld) {
+			if (late && asked && isRoutine$2(asked) && asked.purpose !== "readRound" && !asked.isHeld) {
 				all.delete(late);
 				if (!decisive.has(asked)) all.delete(asked);
 			}
@@ -37647,7 +37839,7 @@ ${[...lines, ...below].join("\n")}
 		const strays = strayHeartbeats(trace);
 		for (const message of trace.messages) {
 			const request = message.request ?? message;
-			if (isEmpty$1(request) && !strays.has(request)) content.all.add(message);
+			if (isEmpty(request) && !strays.has(request)) content.all.add(message);
 		}
 		for (const { note, causes } of effectsOf(trace)) {
 			const same = notes.findIndex(({ kind, seq }) => kind === "learns-commit" && seq === note.seq);
@@ -37672,7 +37864,7 @@ ${[...lines, ...below].join("\n")}
 		return new Set(strays.filter(({ purpose, hasEffect }) => purpose === "heartbeat" && !hasEffect));
 	}
 	var isLostOnTheWay = ({ end }) => end?.event.type === "Lost" && end.event.because !== "receiverDown";
-	// www/trace-queries/sequence/fold.ts
+	// www/diagrams/trace-queries/sequence/fold.ts
 	init_transmission();
 	var lengthOf = ({ arrows, notes }) => arrows.length + notes.filter((one) => !isAuthors(one)).length;
 	function folded(all) {
@@ -37818,7 +38010,7 @@ ${[...lines, ...below].join("\n")}
 			if (last && isLost$1(last.message) && isLost$1(message)) {
 				const isSame = signature(last.message) === signature(message);
 				if (isSame) last.count += count;
-				if (isSame || isRoutine$3(message)) continue;
+				if (isSame || isRoutine$2(message)) continue;
 			}
 			const copy = { ...arrow };
 			kept.push(copy);
@@ -37898,14 +38090,14 @@ ${[...lines, ...below].join("\n")}
 			notes: [...kept, ...gaps.values()].sort(bySeq)
 		};
 	}
-	// www/trace-queries/sequence/model.ts
+	// www/diagrams/trace-queries/sequence/model.ts
+	init_scenario();
+	init_sliced();
+	init_engine();
+	init_format();
 	init_appearance();
 	init_words();
 	init_transmission();
-	init_scenario();
-	init_sliced();
-	init_format();
-	init_engine();
 	init_choice();
 	init_deciding_values();
 	init_excerpt();
@@ -38157,7 +38349,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return [...arrows.values()];
 	}
-	// www/trace-queries/sequence/stills.ts
+	// www/diagrams/trace-queries/sequence/stills.ts
 	init_transmission();
 	/** By the time of the still. The first one begins where the request's range does. */
 	function* sequencesOfStills(source, request, whole, timesUs) {
@@ -38184,11 +38376,59 @@ ${[...lines, ...below].join("\n")}
 		}
 		return sequences;
 	}
-	// www/pictures/on-demand/sequence.ts
+	// www/stage/panels/stage/sequence-area.ts
+	init_t();
+	var sequenceArea = (sequence, ui, isNumbered = false) => fittedArea(t$3("Messages"), ui, (width) => sequenceDiagram(sequence, ui, width, isNumbered));
+	/** Without `follow`, these are the messages of the latest operation, or else of the whole run. */
+	function followedSequence(viewModel, follow, layers = []) {
+		const subject = follow ?? latestOperation(viewModel.frame);
+		return sequenceArea(viewModel.query((session) => cachedSequence(session, viewModel, subject, layers)), viewModel.ui, layers.includes("numbers"));
+	}
+	/** The run is simulated this far ahead, so that the diagram has its final size. It is more than the default client timeout. */
+	var AHEAD_US = 3e6;
+	var LOOK_AHEAD_MS = 100;
+	var ofRuns = /* @__PURE__ */ new WeakMap();
+	function cachedSequence(session, { frame, text }, subject, layers) {
+		const key = JSON.stringify([
+			subject,
+			layers,
+			frame.branch,
+			text
+		]);
+		const known = ofRuns.get(session);
+		if (known?.key === key && (known.sequence.isComplete || frame.atUs <= known.untilUs)) return known.sequence;
+		const untilUs = session.lookAhead(frame.atUs + AHEAD_US, LOOK_AHEAD_MS);
+		const chosen = {
+			hasHeartbeats: layers.includes("heartbeats"),
+			hasDisks: layers.includes("disks")
+		};
+		const sequence = sequenceOf(session, subject && "toUs" in subject ? {
+			follow: null,
+			range: subject,
+			...chosen
+		} : {
+			follow: subject,
+			range: {
+				fromUs: 0,
+				toUs: untilUs
+			},
+			...chosen
+		});
+		ofRuns.set(session, {
+			key,
+			untilUs,
+			sequence
+		});
+		return sequence;
+	}
+	function latestOperation({ clients }) {
+		const seqs = clients.flatMap(({ current, last }) => (current ?? last)?.seq ?? []);
+		return seqs.length > 0 ? { seq: Math.max(...seqs) } : null;
+	}
+	// www/features/figures/pictures/on-demand/sequence.ts
 	init_appearance();
 	init_format();
 	init_fields();
-	init_t();
 	var sequence_default = {
 		about: "the messages of the clip, or of the operation that `follow` names",
 		traits: {
@@ -38256,63 +38496,25 @@ ${[...lines, ...below].join("\n")}
 			draw: (ui, width) => sequenceDiagram(ofStills.get(ui.atUs) ?? sequence, ui, width, layers.includes("numbers"))
 		};
 	}
-	var sequenceArea = (sequence, ui, isNumbered = false) => fittedArea(t$3("Messages"), ui, (width) => sequenceDiagram(sequence, ui, width, isNumbered));
-	/** Without `follow`, these are the messages of the latest operation, or else of the whole run. */
-	function followedSequence(viewModel, follow, layers = []) {
-		const subject = follow ?? latestOperation(viewModel.frame);
-		return sequenceArea(viewModel.query((session) => cachedSequence(session, viewModel, subject, layers)), viewModel.ui, layers.includes("numbers"));
-	}
-	/** The run is simulated this far ahead, so that the diagram has its final size. It is more than the default client timeout. */
-	var AHEAD_US = 3e6;
-	var LOOK_AHEAD_MS = 100;
-	var ofRuns = /* @__PURE__ */ new WeakMap();
-	function cachedSequence(session, { frame, text }, subject, layers) {
-		const key = JSON.stringify([
-			subject,
-			layers,
-			frame.branch,
-			text
-		]);
-		const known = ofRuns.get(session);
-		if (known?.key === key && (known.sequence.isComplete || frame.atUs <= known.untilUs)) return known.sequence;
-		const untilUs = session.lookAhead(frame.atUs + AHEAD_US, LOOK_AHEAD_MS);
-		const chosen = {
-			hasHeartbeats: layers.includes("heartbeats"),
-			hasDisks: layers.includes("disks")
-		};
-		const sequence = sequenceOf(session, subject && "toUs" in subject ? {
-			follow: null,
-			range: subject,
-			...chosen
-		} : {
-			follow: subject,
-			range: {
-				fromUs: 0,
-				toUs: untilUs
-			},
-			...chosen
-		});
-		ofRuns.set(session, {
-			key,
-			untilUs,
-			sequence
-		});
-		return sequence;
-	}
-	function latestOperation({ clients }) {
-		const seqs = clients.flatMap(({ current, last }) => (current ?? last)?.seq ?? []);
-		return seqs.length > 0 ? { seq: Math.max(...seqs) } : null;
-	}
-	// www/style/space-time.css?inline
+	// www/diagrams/style/space-time.css?inline
 	var space_time_default$1 = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 12px;\n}\n\nsvg.space-time .tick.to-now {\n  fill: var(--ink);\n  font-weight: 650;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  fill: var(--ink-soft);\n  text-anchor: end;\n  font-size: 12px;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.space-time .period {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .period-label {\n  fill: var(--term-text);\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.space-time .period.leader {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .period-label.leader {\n  fill: var(--on-term);\n}\n\nsvg.space-time .period.candidate {\n  stroke-dasharray: 4 3;\n}\n\nsvg.space-time .period.preCandidate {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.space-time .period.down {\n  fill: var(--line);\n  stroke: none;\n}\n\nsvg.space-time .period.unpowered {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .period-label:is(.down, .unpowered) {\n  fill: var(--bad);\n}\n\nsvg.space-time .period-label.removed {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .period:is(.prepared, .blocked) {\n  fill: var(--warn-soft);\n  stroke: none;\n}\n\nsvg.space-time .period.blocked {\n  stroke: var(--warn);\n}\n\nsvg.space-time .period-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .partitioned {\n  fill: var(--cut);\n  opacity: .07;\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  stroke-width: 1px;\n  opacity: .32;\n}\n\nsvg.space-time .lost-mark.faint {\n  stroke-width: 1.2px;\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n  --term-line: var(--term);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .message-label {\n  fill: var(--term-text);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 650;\n}\n\nsvg.space-time .message-label.refused {\n  fill: var(--bad);\n}\n\nsvg.space-time .message-label.in-leader {\n  fill: var(--on-term);\n}\n\nsvg.space-time .message-label.lost {\n  fill: var(--cut);\n}\n\nsvg.space-time .with-words .arrow.strong.ask:not(.lost) {\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .with-words .arrow.strong.refused {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.space-time .with-words .arrow-head.refused {\n  stroke: var(--bad);\n}\n\nsvg.space-time .with-words .arrow.strong.lost {\n  stroke: var(--cut);\n  stroke-dasharray: none;\n}\n\nsvg.space-time .with-words .lost-mark:not(.faint) {\n  stroke-width: 2.6px;\n}\n\nsvg.space-time .with-words :is(.arrow, .lost-mark).faint {\n  opacity: .2;\n}\n\nsvg.space-time :is(.mark, .mark-label) {\n  --sign: var(--term-text);\n}\n\nsvg.space-time .across {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.crashed, .poweredOff, .violation) {\n  --sign: var(--bad);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.cut, .paused, .disk, .clockJumped, .blocked, .truncated) {\n  --sign: var(--cut);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.restarted, .resumed, .healed) {\n  --sign: var(--good);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.setting, .said, .removed) {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--sign);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.6px;\n  paint-order: normal;\n}\n\nsvg.space-time .mark:is(.poweredOff, .paused, .cut, .healed, .decided, .committed, .transfer) .sign.hollow {\n  fill: none;\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark .disc {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .blocked) .sign {\n  stroke: none;\n}\n\nsvg.space-time .mark.elected .disc {\n  fill: var(--term);\n  stroke: var(--card);\n}\n\nsvg.space-time .mark.elected .sign {\n  fill: var(--on-term);\n}\n\nsvg.space-time .mark.violation .disc {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.violation .sign.hollow {\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\nsvg.space-time .mark-label {\n  fill: var(--sign);\n  pointer-events: auto;\n  cursor: pointer;\n  font-size: 12px;\n}\n\nsvg.space-time .mark-label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark-label:is(.elected, .crashed, .poweredOff, .violation) {\n  font-weight: 700;\n}\n\nsvg.space-time .mark-label.later {\n  opacity: .4;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .across {\n  fill: none;\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  pointer-events: auto;\n  font-size: 12px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead .flag {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 12px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
-	// www/pictures/on-demand/space-time.ts
+	// www/features/figures/state/painters.ts
+	/** The time axis of the author's panels. A reader's panels have no such axis, so their moves must not stretch it. */
+	function authorsRange({ whatIfAfter, clip }, { range, stills }) {
+		const last = whatIfAfter === null || clip ? void 0 : stills?.[whatIfAfter - 1];
+		return last && last.atUs > range.fromUs ? {
+			...range,
+			toUs: last.atUs
+		} : range;
+	}
+	// www/features/figures/pictures/on-demand/space-time.ts
 	init_lit_html();
+	init_scenario();
+	init_sliced();
 	init_appearance();
 	init_geometry();
 	init_large_clusters();
 	init_message_rows();
-	init_scenario();
-	init_sliced();
 	init_choice();
 	init_excerpt();
 	var space_time_default = {
@@ -38398,6 +38600,8 @@ ${[...lines, ...below].join("\n")}
 		const area = filledArea("space-time", ui, (zoomed) => spaceTimeDiagram(spaceTime, zoomed, dispatch));
 		return T`<div class="fill" role="img" aria-label="Space-time diagram"><div class="fill" inert>${area}</div></div>`;
 	}
+	// www/diagrams/style/time-lanes.css?inline
+	var time_lanes_default = ".time-lanes .good {\n  --tone: var(--good);\n  --tone-soft: var(--good-soft);\n}\n\n.time-lanes .bad {\n  --tone: var(--bad);\n  --tone-soft: var(--bad-soft);\n}\n\n.time-lanes .warn {\n  --tone: var(--warn);\n  --tone-soft: var(--warn-soft);\n}\n\n.time-lanes .plain, .time-lanes .unanswered {\n  --tone: var(--ink-soft);\n}\n\n.time-lanes .words {\n  fill: var(--tone, var(--ink));\n}\n\n.time-lanes .words.of-term {\n  fill: var(--term-text);\n}\n\n.time-lanes .words.middle {\n  text-anchor: middle;\n}\n\n.time-lanes .words.end {\n  text-anchor: end;\n}\n\n.time-lanes .words.bold {\n  font-weight: 600;\n}\n\n.time-lanes .ground {\n  fill: var(--card);\n}\n\n.time-lanes .tint {\n  fill: var(--tone-soft);\n}\n\n.time-lanes .ticks, .time-lanes .moment, .time-lanes .floor, .time-lanes .extent, .time-lanes .bracket, .time-lanes .playhead path {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\n.time-lanes .ticks {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\n.time-lanes .moment {\n  stroke: var(--tone);\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .moment.plain {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .floor, .time-lanes .extent {\n  stroke: var(--term-line);\n}\n\n.time-lanes .floor.down {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .bolt {\n  fill: var(--bad);\n}\n\n.time-lanes .bracket {\n  stroke: var(--bad);\n  stroke-linejoin: round;\n}\n\n.time-lanes .playhead path {\n  stroke: var(--ink);\n}\n\n.time-lanes .time-left {\n  fill: light-dark(#e2dfd6, #3a3d44);\n}\n\n.time-lanes .time-left.expired {\n  fill: light-dark(#f0b987, #8a5524);\n}\n\n.time-lanes .band rect {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\n.time-lanes .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.time-lanes .band.leader rect {\n  fill: var(--term);\n  stroke: none;\n}\n\n.time-lanes .band.leader text {\n  fill: var(--on-term);\n}\n\n.time-lanes .band.candidate rect {\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .band.preCandidate rect {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\n.time-lanes .band.thin rect {\n  stroke-width: 1px;\n  stroke-dasharray: none;\n}\n\n.time-lanes .band.held rect {\n  stroke-width: 1px;\n}\n\n.time-lanes .band.paused rect, .time-lanes .band.merged rect {\n  fill: var(--quiet-hover);\n  stroke: var(--line-strong);\n}\n\n.time-lanes .band.paused text, .time-lanes .band.merged text {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.members rect {\n  fill: light-dark(#e2dfd6, #3a3d44);\n  stroke: none;\n}\n\n.time-lanes .band.members text {\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.time-lanes .band.shade-1 rect {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.shade-1 text {\n  fill: var(--card);\n}\n\n.time-lanes .band.shade-2 rect {\n  fill: var(--card);\n  stroke: var(--ink-soft);\n  stroke-width: 1px;\n}\n\n.time-lanes .band.is-joint rect {\n  fill: light-dark(#aeab9f, #62666e);\n}\n\n.time-lanes .band.bar rect, .time-lanes .bars {\n  fill: var(--tone);\n  stroke: none;\n}\n\n.time-lanes .band.bar text {\n  fill: var(--card);\n}\n\n.time-lanes .band.unanswered rect, .time-lanes .bars.unanswered {\n  fill: var(--line-strong);\n}\n\n.time-lanes .band.unanswered text {\n  fill: var(--ink);\n}\n";
 	// www/diagrams/timeline/annotations.ts
 	init_geometry();
 	var MAX_WIDTH = 320;
@@ -38460,8 +38664,8 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	// www/diagrams/timeline/layout.ts
-	init_format();
 	init_engine();
+	init_format();
 	init_appearance();
 	init_text_size();
 	/** These are drawn in the servers' own lanes. */
@@ -39089,13 +39293,11 @@ ${[...lines, ...below].join("\n")}
 		}
 		sheet.grounds.push(b`<path class="ticks" d=${d} />`);
 	}
-	// www/style/time-lanes.css?inline
-	var time_lanes_default = ".time-lanes .good {\n  --tone: var(--good);\n  --tone-soft: var(--good-soft);\n}\n\n.time-lanes .bad {\n  --tone: var(--bad);\n  --tone-soft: var(--bad-soft);\n}\n\n.time-lanes .warn {\n  --tone: var(--warn);\n  --tone-soft: var(--warn-soft);\n}\n\n.time-lanes .plain, .time-lanes .unanswered {\n  --tone: var(--ink-soft);\n}\n\n.time-lanes .words {\n  fill: var(--tone, var(--ink));\n}\n\n.time-lanes .words.of-term {\n  fill: var(--term-text);\n}\n\n.time-lanes .words.middle {\n  text-anchor: middle;\n}\n\n.time-lanes .words.end {\n  text-anchor: end;\n}\n\n.time-lanes .words.bold {\n  font-weight: 600;\n}\n\n.time-lanes .ground {\n  fill: var(--card);\n}\n\n.time-lanes .tint {\n  fill: var(--tone-soft);\n}\n\n.time-lanes .ticks, .time-lanes .moment, .time-lanes .floor, .time-lanes .extent, .time-lanes .bracket, .time-lanes .playhead path {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\n.time-lanes .ticks {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\n.time-lanes .moment {\n  stroke: var(--tone);\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .moment.plain {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .floor, .time-lanes .extent {\n  stroke: var(--term-line);\n}\n\n.time-lanes .floor.down {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .bolt {\n  fill: var(--bad);\n}\n\n.time-lanes .bracket {\n  stroke: var(--bad);\n  stroke-linejoin: round;\n}\n\n.time-lanes .playhead path {\n  stroke: var(--ink);\n}\n\n.time-lanes .time-left {\n  fill: light-dark(#e2dfd6, #3a3d44);\n}\n\n.time-lanes .time-left.expired {\n  fill: light-dark(#f0b987, #8a5524);\n}\n\n.time-lanes .band rect {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\n.time-lanes .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.time-lanes .band.leader rect {\n  fill: var(--term);\n  stroke: none;\n}\n\n.time-lanes .band.leader text {\n  fill: var(--on-term);\n}\n\n.time-lanes .band.candidate rect {\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .band.preCandidate rect {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\n.time-lanes .band.thin rect {\n  stroke-width: 1px;\n  stroke-dasharray: none;\n}\n\n.time-lanes .band.held rect {\n  stroke-width: 1px;\n}\n\n.time-lanes .band.paused rect, .time-lanes .band.merged rect {\n  fill: var(--quiet-hover);\n  stroke: var(--line-strong);\n}\n\n.time-lanes .band.paused text, .time-lanes .band.merged text {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.members rect {\n  fill: light-dark(#e2dfd6, #3a3d44);\n  stroke: none;\n}\n\n.time-lanes .band.members text {\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.time-lanes .band.shade-1 rect {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.shade-1 text {\n  fill: var(--card);\n}\n\n.time-lanes .band.shade-2 rect {\n  fill: var(--card);\n  stroke: var(--ink-soft);\n  stroke-width: 1px;\n}\n\n.time-lanes .band.is-joint rect {\n  fill: light-dark(#aeab9f, #62666e);\n}\n\n.time-lanes .band.bar rect, .time-lanes .bars {\n  fill: var(--tone);\n  stroke: none;\n}\n\n.time-lanes .band.bar text {\n  fill: var(--card);\n}\n\n.time-lanes .band.unanswered rect, .time-lanes .bars.unanswered {\n  fill: var(--line-strong);\n}\n\n.time-lanes .band.unanswered text {\n  fill: var(--ink);\n}\n";
-	// www/trace-queries/timeline.ts
-	init_members$1();
+	// www/diagrams/trace-queries/timeline.ts
 	init_scenario();
 	init_settings$1();
 	init_format();
+	init_members$1();
 	init_members();
 	/** Adds the configurations and the author's notes until `nowUs`. */
 	function timelineData(session, ui, choice, data, nowUs) {
@@ -39225,16 +39427,16 @@ ${[...lines, ...below].join("\n")}
 			knownUs: endUs + extraUs
 		};
 	}
-	// www/pictures/on-demand/timeline.ts
+	// www/features/figures/pictures/on-demand/timeline.ts
 	init_lit_html();
-	init_appearance();
-	init_geometry();
 	init_scenario();
 	init_settings$1();
 	init_sliced();
+	init_t();
+	init_appearance();
+	init_geometry();
 	init_format();
 	init_fields();
-	init_t();
 	var timeline_default = {
 		about: "the roles and terms of the servers, and the operations of the clients, on a time axis",
 		traits: {
@@ -39499,10 +39701,10 @@ ${[...lines, ...below].join("\n")}
 		const draw = (width) => viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs));
 		return fittedArea(t$3("Timeline"), ui, draw, FINE_PRINT);
 	}
-	// www/pictures/table.ts
+	// www/features/figures/pictures/table.ts
 	/** The editor of figures arranges them in this order. */
 	var PICTURES = {
-		cluster: cluster_default$1,
+		cluster: cluster_default,
 		logs: logs$2,
 		terms,
 		roles: roles_default,
@@ -39516,29 +39718,13 @@ ${[...lines, ...below].join("\n")}
 		costs: costs_default,
 		reads: reads_default$1
 	};
-	// www/pictures/styles.ts
+	// www/features/figures/pictures/styles.ts
 	var PICTURE_STYLES = [...Object.values(PICTURES).map(({ styles }) => styles), chart_default];
-	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed :is(.role, .bolt) {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .slow, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .slow, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk:is(.stalls, .slow) .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n";
-	// www/style/figure-lettering.css?inline
-	var figure_lettering_default = ".lettering text, .readouts text {\n  unicode-bidi: plaintext;\n}\n\n.lettering .case-heading {\n  fill: var(--ink);\n  font-size: 15px;\n  font-weight: 650;\n}\n\n.lettering .disabled-rules {\n  fill: var(--warn);\n  font-size: 14px;\n  font-weight: 600;\n}\n\n.lettering .still-caption {\n  fill: var(--ink);\n  font-size: 15px;\n}\n\n.lettering .case-bar {\n  fill: var(--line-strong);\n}\n\n.lettering .is-safe {\n  fill: var(--good);\n}\n\n.lettering .is-violated {\n  fill: var(--bad);\n}\n\n.lettering .still-disc {\n  fill: var(--line);\n}\n\n.lettering .still-mark {\n  fill: var(--ink);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.readouts .readout-value {\n  fill: var(--ink);\n  text-anchor: end;\n  font-size: 28px;\n  font-weight: 700;\n}\n\n.readouts .readout-label {\n  fill: var(--ink-soft);\n  font-size: 15px;\n}\n\n.lettering text.middle, .readouts text.middle {\n  text-anchor: middle;\n}\n\n.picture .change-edge {\n  fill: none;\n  stroke: light-dark(#d4a92a, #b39838);\n  stroke-width: 2px;\n}\n\n.picture .change-plate {\n  fill: light-dark(#fff8dc, #332e1a);\n}\n\n.picture .change-plate.is-slim {\n  fill: light-dark(#ffdf6b, #8a7424);\n}\n";
-	// www/style/logs.css?inline
-	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .count, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .content.prose {\n  font-family: inherit;\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .bolt {\n  fill: var(--bad);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term-line);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .settled .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .settled text {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .settled .term-divider {\n  stroke: var(--term-line);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .strike {\n  stroke: var(--bad);\n  stroke-width: 1.3px;\n  stroke-linecap: round;\n}\n\nsvg.logs .harmless .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .harmless .strike {\n  stroke: var(--ink-soft);\n  opacity: .55;\n}\n\nsvg.logs .removed-index {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .violation-badge circle {\n  fill: var(--bad);\n}\n\nsvg.logs .violation-badge path {\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .progress .empty {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs.scrolls :is(.before, .after) {\n  fill: var(--accent);\n}\n\nsvg.logs .paging {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .paging path {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n@media (hover: hover) {\n  svg.logs .paging .hit:hover {\n    fill: var(--accent-soft);\n  }\n}\n\nsvg.logs .paging:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
-	// www/style/picture.css?inline
-	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n  unicode-bidi: plaintext;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.annotation {\n  pointer-events: none;\n  text-anchor: middle;\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.annotation rect {\n  fill: light-dark(#fff0b8, #4d4012);\n}\n\n.annotation path {\n  fill: none;\n  stroke: light-dark(#9a7400, #d9b84a);\n  stroke-width: 1.2px;\n}\n\nspan.mention {\n  color: var(--term-text);\n  -webkit-text-stroke: .035em;\n}\n\ntspan.mention {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n";
-	// www/style/reads.css?inline
+	// www/features/reads/reads.css?inline
 	var reads_default = ".reads-card {\n  position: relative;\n  container-type: size;\n}\n\n.ways {\n  min-height: 0;\n  font-size: var(--size-small);\n  flex: 1 1 0;\n  grid-template-columns: auto repeat(4, auto) auto minmax(72px, 1fr);\n  grid-auto-rows: max-content;\n  align-content: start;\n  gap: 0 8px;\n  padding: 2px 14px 8px;\n  display: grid;\n}\n\n.ways > [role=\"row\"] {\n  grid-column: 1 / -1;\n  grid-template-columns: subgrid;\n  align-items: center;\n  min-height: 22px;\n  display: grid;\n}\n\n.ways > .way + .way {\n  border-top: 1px solid var(--line);\n}\n\n.ways > .current [role=\"rowheader\"] {\n  font-weight: 650;\n}\n\n.ways [role=\"rowheader\"] button {\n  text-decoration: none;\n}\n\n.ways [role=\"rowheader\"] button:hover {\n  text-decoration: underline;\n}\n\n.ways [role=\"rowheader\"] {\n  white-space: nowrap;\n}\n\n.ways [role=\"columnheader\"] {\n  color: var(--ink-faint);\n}\n\n.ways :is([role=\"columnheader\"]:nth-child(n+2), [role=\"cell\"]):not(.verdict, .took, .listed > div) {\n  text-align: right;\n}\n\n.ways .verdict {\n  white-space: nowrap;\n}\n\n.ways :is(.verdict, .link).good {\n  color: var(--good);\n}\n\n.ways :is(.verdict, .link).bad {\n  color: var(--bad);\n}\n\n.took {\n  cursor: crosshair;\n  min-height: var(--hill, 18px);\n  align-self: stretch;\n  position: relative;\n}\n\n.hills {\n  width: 100%;\n  height: var(--hill, 18px);\n  position: absolute;\n  inset: auto 0 0;\n}\n\n.hills path {\n  fill: none;\n  vector-effect: non-scaling-stroke;\n}\n\n.hills .base {\n  stroke: var(--line);\n}\n\n.hills .hill {\n  fill: color-mix(in srgb, var(--accent) 45%, var(--card));\n}\n\n.hills .p50 {\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.hills .p99 {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n}\n\n.hills .point {\n  stroke: var(--accent);\n}\n\n.within {\n  background: var(--card);\n  border-radius: 3px;\n  padding: 0 2px;\n  position: absolute;\n  inset: 2px 2px auto auto;\n}\n\n.within.left {\n  inset: 2px auto auto 2px;\n}\n\n.scale {\n  outline-offset: -2px;\n  border-radius: 3px;\n  position: absolute;\n  inset: 0;\n}\n\n.scale > span {\n  top: 50%;\n  left: calc(var(--x) * 1%);\n  transform: translate(calc(var(--x) * -1%), -50%);\n  white-space: nowrap;\n  position: absolute;\n}\n\n.listed > div {\n  grid-column: 1 / -1;\n  margin-bottom: 4px;\n}\n\n.stale-read[aria-pressed=\"true\"] {\n  background: var(--bad-soft);\n}\n\n.pad.none {\n  flex-direction: column;\n  align-items: flex-start;\n  gap: 10px;\n  display: flex;\n}\n\n.reads-card > progress {\n  width: auto;\n  height: 3px;\n  accent-color: var(--accent);\n  position: absolute;\n  inset: 0 14px auto;\n}\n\n@container (width <= 470px) {\n  .ways {\n    grid-template-columns: auto repeat(4, auto) auto;\n    justify-content: space-between;\n    gap: 0 6px;\n    padding: 2px 10px 8px;\n  }\n\n  .ways [role=\"rowheader\"] button {\n    white-space: normal;\n    text-align: left;\n  }\n\n  .ways .took {\n    grid-column: 1 / -1;\n  }\n\n  .ways .heads .took {\n    grid-row: 1;\n  }\n\n  .ways .heads > :not(.took) {\n    grid-row: 2;\n  }\n}\n\n.ways > .caveat {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 6px;\n}\n\n.ways > .key {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 10px;\n  display: none;\n}\n\n@container (height >= 330px) {\n  .ways {\n    --hill: 28px;\n  }\n\n  .ways > [role=\"row\"] {\n    min-height: 30px;\n  }\n\n  .ways > .key {\n    display: block;\n  }\n}\n";
-	// www/style/run-timeline.css?inline
-	var run_timeline_default = "svg.run-timeline {\n  cursor: pointer;\n  touch-action: none;\n  outline-offset: -2px;\n  -webkit-user-select: none;\n  user-select: none;\n}\n\nsvg.run-timeline:focus:not(:focus-visible) {\n  outline: none;\n}\n\nsvg.run-timeline .band text, svg.run-timeline .words.bold {\n  font-weight: 500;\n}\n\nsvg.run-timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.run-timeline .ahead {\n  fill: var(--card);\n  opacity: .55;\n}\n\nsvg.run-timeline .detailed {\n  fill: var(--ink);\n}\n\nsvg.run-timeline .commands {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.run-timeline .violations {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.run-timeline .now {\n  fill: var(--ink);\n  cursor: ew-resize;\n}\n\nsvg.run-timeline .now path {\n  stroke: var(--ink);\n  stroke-width: 1.5px;\n}\n\n.timeline-tip {\n  border-radius: var(--radius-small);\n  background: var(--ink);\n  max-width: calc(100vw - 8px);\n  color: var(--card);\n  white-space: pre-line;\n  pointer-events: none;\n  border: 0;\n  margin: 0;\n  padding: 3px 9px;\n  font-size: 14px;\n  inset: 0 auto auto 0;\n}\n";
-	// www/style/stage-picture.css?inline
+	// www/stage/style/stage-picture.css?inline
 	var stage_picture_default = ".stage-picture {\n  gap: calc(4px + var(--added-gap, 0px)) calc(1.5% + var(--added-gap, 0px));\n  flex: 1;\n  align-self: stretch;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .slow, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
-	// www/style/terms.css?inline
-	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#664a00, #d0b405);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#664a00, #d0b405);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-line: var(--term);\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--paper)), color-mix(in srgb, var(--term) 22%, var(--paper)));\n}\n\n.term-5 {\n  --term-line: light-dark(#0090ae, #35c2e6);\n}\n";
-	// www/style/tokens.css?inline
-	var tokens_default = ":host, :root {\n  color-scheme: light dark;\n  --sans: system-ui, -apple-system, \"Segoe UI\", Roboto, \"Helvetica Neue\", Arial, sans-serif;\n  --font: var(--sans);\n  --mono: ui-monospace, SFMono-Regular, Menlo, Consolas, \"DejaVu Sans Mono\", monospace;\n  --size-small: 12px;\n  --size: 13.5px;\n  --size-large: 16px;\n  --radius: 10px;\n  --radius-small: 6px;\n  --gap: 12px;\n  --page: light-dark(#f7f6f2, #151619);\n  --paper: light-dark(#fff, #1e2024);\n  --card: var(--paper);\n  --quiet: light-dark(#f3f2ed, #282a2f);\n  --quiet-hover: light-dark(#e9e7e0, #33363c);\n  --line: light-dark(#e7e5de, #32353b);\n  --line-strong: light-dark(#c4c1b7, #555961);\n  --ink: light-dark(#1f1e1b, #eceae4);\n  --ink-soft: light-dark(#57554e, #b4b2ab);\n  --ink-faint: light-dark(#6a675f, #9c9a93);\n  --accent: light-dark(#1f5fbf, #86b4ff);\n  --main: var(--ink);\n  --on-accent: light-dark(#fff, #10131a);\n  --accent-soft: light-dark(#e8effb, #22314b);\n  --good: light-dark(#1b6e3c, #7fd69b);\n  --good-soft: light-dark(#e4f3e9, #1d3526);\n  --bad: light-dark(#b3261e, #ff9d94);\n  --bad-soft: light-dark(#fbe8e6, #43211f);\n  --warn: light-dark(#9a4300, #ffb169);\n  --warn-soft: light-dark(#fdf0e1, #3b2914);\n  --cut: light-dark(#bd4a00, #ff9d4d);\n  --shade: 0 1px 2px light-dark(#2823140f, #0000004d);\n  --shade-high: 0 8px 30px light-dark(#2823142e, #0000008c);\n}\n\n:host([theme=\"light\"]) {\n  color-scheme: light;\n}\n\n:host([theme=\"dark\"]) {\n  color-scheme: dark;\n}\n";
-	// www/export/pictures.css?inline
-	var pictures_default = ".export-text {\n  text-anchor: middle;\n  font-size: 14px;\n}\n\n.export-text.start {\n  text-anchor: start;\n}\n\n.elapsed {\n  fill: var(--accent);\n}\n\ntext.export-sentence.details {\n  fill: var(--ink-soft);\n}\n\ntext.export-sentence.bad {\n  fill: var(--bad);\n}\n\ntext.export-caption {\n  fill: var(--ink-soft);\n}\n\ntext.export-rules {\n  fill: var(--warn);\n}\n\ntext.export-title {\n  font-weight: 700;\n}\n";
-	// www/export/headless/selectors.ts
+	// www/embed/headless/selectors.ts
 	var PART = /:(is|not)\(([^)]*)\)|\.([\w-]+)|\[class\*="?([^"\]]*)"?\]|(:root)|(::?[\w-]+|\[[^\]]*\])|([\w-]+)|\*|(.)/g;
 	function patternOf(selector) {
 		if (selector.includes(":has(")) return /(?!)/;
@@ -39559,13 +39745,13 @@ ${[...lines, ...below].join("\n")}
 		const plain = selector.replace(/:(?:is|not)\(([^)]*)\)/g, (_, list) => list.split(/,\s*/).reduce((a, b) => specificityOf(b) > specificityOf(a) ? b : a));
 		return 1e3 * (plain.match(/[.:[]/g)?.length ?? 0) + (plain.match(/(?:^|[\s>])[a-z]/g)?.length ?? 0);
 	}
-	// www/export/headless/styles.ts
-	/** The sheets in the order of `style/sheets.ts`. The build has resolved their nested rules. */
+	// www/embed/headless/styles.ts
+	/** The sheets in the order of `stage/style/sheets.ts`. The build has resolved their nested rules. */
 	var SHEETS = [
 		":root{font-size:var(--size)}",
 		tokens_default,
 		terms_default,
-		cluster_default,
+		cluster_default$1,
 		logs_default,
 		picture_default,
 		reads_default,
@@ -39661,7 +39847,7 @@ ${[...lines, ...below].join("\n")}
 		const other = channels(b);
 		return hex(channels(a).map((part, i) => part * share + (other[i] ?? 0) * (1 - share)));
 	}
-	// www/export/headless/canvas.ts
+	// www/embed/headless/canvas.ts
 	var HeadlessCanvas = class {
 		#styles = new Styles();
 		draw = drawElement;
@@ -39672,7 +39858,1276 @@ ${[...lines, ...below].join("\n")}
 			this.#styles.setLight(isLight);
 		}
 	};
-	// www/explain/failover.ts
+	// www/generated/faults.ts
+	var DISK_REPLACEMENTS;
+	var init_faults = __esmMin((() => {
+		/** The faults after which a server lacks data that it had synced. */
+		DISK_REPLACEMENTS = ["wipe", "restore-backup"];
+	}));
+	// www/run/explain/rule-history.ts
+	function breachesOf(scenario) {
+		let breaches = known$1.get(scenario);
+		if (!breaches) {
+			const settings = timedSettings(scenario);
+			const switches = settings.flatMap(({ atUs, setting }) => switchOf(setting).map((one) => ({
+				atUs,
+				...one
+			})));
+			breaches = {
+				switches,
+				isSound: !settings.some(({ setting }) => setting.name === "disk" && setting.value === "lies") && !switches.some(({ isOff }) => isOff) && !hasCommand(scenario, losesData)
+			};
+			known$1.set(scenario, breaches);
+		}
+		return breaches;
+	}
+	/** The rules that were off when an event happened. At equal times, commands come first. */
+	function rulesOffAt(event, lookup) {
+		const { switches } = breachesOf(lookup.scenario());
+		if (switches.length === 0) return ALL_ON;
+		const off = /* @__PURE__ */ new Set();
+		for (const { atUs, rule, isOff } of switches) {
+			if (atUs > event.atUs) break;
+			if (isOff) off.add(rule);
+			else off.delete(rule);
+		}
+		return off;
+	}
+	var ALL_ON, known$1, losesData, isSound;
+	var init_rule_history = __esmMin((() => {
+		init_scenario();
+		init_faults();
+		init_rules_off();
+		ALL_ON = /* @__PURE__ */ new Set();
+		known$1 = /* @__PURE__ */ new WeakMap();
+		losesData = (command) => command.type === "recover" || command.type === "fault" && DISK_REPLACEMENTS.includes(command.fault);
+		/**
+		* Whether Raft keeps its promises in the whole run: no rule is ever switched off, servers rely only on synced data, no disk is wiped, and
+		* no majority is given up.
+		*/
+		isSound = (lookup) => breachesOf(lookup.scenario()).isSound;
+	}));
+	// www/diagrams/trace-queries/rules/evidence.ts
+	init_trace_reader();
+	init_operation();
+	init_phrases();
+	init_rule_history();
+	init_excerpt();
+	/** A search reads at most this many events. What lies further away counts as unknown. */
+	var MOST_EVENTS = 2e4;
+	/** The configuration is looked for among this many entries. */
+	var MOST_ENTRIES = 500;
+	var CHUNK = 128;
+	var RuleEvidence = class {
+		session;
+		trace;
+		constructor(session) {
+			this.session = session;
+			this.trace = new TraceReader(session, CHUNK);
+		}
+		/** From one time through another. */
+		stretch(fromUs, toUs) {
+			const { session } = this;
+			const endSeq = toUs === session.atUs() ? session.seq() : firstSeqAt(session, toUs + 1);
+			return {
+				fromUs: Math.max(0, fromUs),
+				toUs,
+				fromSeq: firstSeqAt(session, fromUs),
+				endSeq
+			};
+		}
+		/** The events from `fromSeq` up to `endSeq`, without it. */
+		*between(fromSeq, endSeq) {
+			for (let seq = fromSeq; seq < Math.min(endSeq, fromSeq + MOST_EVENTS); seq++) {
+				const event = this.trace.event(seq);
+				if (!event) return;
+				yield event;
+			}
+		}
+		/** The events before `endSeq`, the latest first. */
+		*before(endSeq) {
+			for (let seq = endSeq - 1; seq >= Math.max(0, endSeq - MOST_EVENTS); seq--) {
+				const event = this.trace.event(seq);
+				if (event) yield event;
+			}
+		}
+		/** A sentence must not state a rule that is switched off. */
+		isAnyOff(atUs, ...rules) {
+			const off = rulesOffAt({ atUs }, this.trace);
+			return rules.some((rule) => off.has(rule));
+		}
+		cell(seq, server, index) {
+			return this.session.logAt(seq, server, index, 1).find((cell) => cell.index === index);
+		}
+		/** By the configuration of this server. */
+		voterSets(seq, server) {
+			return this.session.majoritiesAt(seq, /* @__PURE__ */ new Uint32Array(), server).map(({ voters, needed }) => ({
+				voters,
+				needed
+			}));
+		}
+		/** The learners in a server's log up to an index. Empty if only its snapshot has the configuration. */
+		learners(seq, server, index) {
+			const voters = this.voterSets(seq, server).flatMap((set) => set.voters);
+			const from = Math.max(1, index - MOST_ENTRIES);
+			return this.session.logAt(seq, server, from, index - from + 1).findLast((cell) => cell.index <= index && cell.configuration)?.configuration?.learners.filter((name) => !voters.includes(name)) ?? [];
+		}
+	};
+	function namedEntry(cell) {
+		const { index, term, operation } = cell;
+		if (operation && operation.type !== "Get" && !isInitialEntry(cell)) return {
+			index,
+			term,
+			name: writeName(operation)
+		};
+		return {
+			index,
+			term,
+			name: ["entry #", [String(index)]]
+		};
+	}
+	// www/diagrams/trace-queries/rules/pointers.ts
+	init_causes();
+	init_caption();
+	init_claims();
+	init_format();
+	init_operation();
+	/** Links contain these words, so none can change. */
+	var POINTED_SUBJECTS = [
+		"timeout",
+		"vote-refused",
+		"split-vote",
+		"win",
+		"step-down",
+		"transfer",
+		"append-refused",
+		"overwritten",
+		"snapshot",
+		"commit",
+		"open-entry",
+		"lost-forward",
+		"waiting-read",
+		"stale-read"
+	];
+	/** How far back a sentence can be about a stale read. */
+	var RECENT_US = 2e6;
+	/** What a sentence that is shown at `atUs` can be about, the most important first. */
+	function* pointersOf(run, said, atUs) {
+		const { kind, seq, claims = [] } = said;
+		const event = kind !== "outcome" && kind !== "start" && kind !== "opening" && kind !== "written" && seq !== void 0 && atUs < (said.expiresUs ?? 1e400) ? run.trace.event(seq) : null;
+		if (event && event.atUs === said.atUs) yield* ofNarrated(run, event, said, atUs);
+		if (said.way && said.explainedIn) yield* latestStaleRead(run, atUs);
+		for (const claim of claims) {
+			const [server] = claim.names;
+			if (claim.type === "entry" && claim.is === "open" && server) yield {
+				about: "open-entry",
+				atUs,
+				server,
+				entry: claim.index
+			};
+			if (kind === "outcome" && said.explainedIn && claim.type === "role" && server) yield* latestWin(run, server, atUs);
+		}
+	}
+	/** `traceEvent` has completed a step of the narration. */
+	function* ofNarrated(run, traceEvent, said, nowUs) {
+		const { event, atUs, seq, cause } = traceEvent;
+		const { kind, claims = [], actors = [], asideActors = [] } = said;
+		const [headline] = said.phrases?.clauses ?? [];
+		if (Array.isArray(headline) && headline[2] === "split-vote") yield {
+			about: "split-vote",
+			atUs
+		};
+		if (kind === "stalemate") return;
+		if (kind === "lost") {
+			yield* ofDefeat(run, traceEvent);
+			return;
+		}
+		if (event.type === "Committed") {
+			for (const claim of claims.toReversed()) if (claim.type === "entry" && claim.is === "committed") yield {
+				about: "commit",
+				atUs,
+				entry: claim.index
+			};
+		}
+		if (event.type === "Returned") yield* ofResult(run, traceEvent, event.op);
+		const packet = event.type === "Lost" ? packetOf(cause, run.trace) : null;
+		if (packet?.type === "Forwarded" && packet.packet.type === "Request") yield {
+			about: "lost-forward",
+			atUs,
+			op: packet.packet.op
+		};
+		if (claims.some((claim) => claim.type === "client" && claim.is === "waiting") && event.type === "Sent" && (event.packet.type === "Query" || event.packet.type === "Request")) yield {
+			about: event.packet.type === "Query" ? "waiting-read" : "lost-forward",
+			atUs: nowUs,
+			op: event.packet.op
+		};
+		const named = [
+			...actors,
+			...asideActors,
+			...subjectsOf(claims),
+			...valuesIn(said).map(({ words }) => words)
+		];
+		const own = ofServerEvent(traceEvent);
+		if (own && named.includes(own.server)) yield own.about === "transfer" ? {
+			...own,
+			atUs: nowUs
+		} : own;
+		if (!said.explainedIn) return;
+		for (const later of run.between(seq + 1, 1e400)) {
+			if (later.atUs > atUs) break;
+			const aside = ofServerEvent(later);
+			if (aside && asideActors.includes(aside.server)) yield aside;
+		}
+	}
+	function ofServerEvent({ event, atUs }) {
+		if (event.type === "Restored") return {
+			about: "snapshot",
+			atUs,
+			server: serverName(event.server)
+		};
+		if (event.type !== "Noted") return null;
+		const { note } = event;
+		const where = {
+			atUs,
+			server: serverName(event.server)
+		};
+		switch (note.type) {
+			case "Became":
+				if (note.role === "follower") return {
+					about: "step-down",
+					...where
+				};
+				return {
+					about: note.role === "leader" ? "win" : "timeout",
+					...where
+				};
+			case "QuorumLost": return {
+				about: "step-down",
+				...where
+			};
+			case "VoteRefused": return {
+				about: "vote-refused",
+				...where
+			};
+			case "AppendRefused": return {
+				about: "append-refused",
+				...where
+			};
+			case "Truncated": return {
+				about: "overwritten",
+				...where
+			};
+			case "TransferStarted":
+			case "TransferAborted": return {
+				about: "transfer",
+				...where
+			};
+			default: return null;
+		}
+	}
+	/** A client has got its answer, or has given up. */
+	function* ofResult(run, { event, atUs, cause }, op) {
+		const outcome = event.type === "Returned" && event.outcome.type;
+		if (outcome === "Unknown") for (const about of [
+			"waiting-read",
+			"open-entry",
+			"lost-forward"
+		]) yield {
+			about,
+			atUs,
+			op
+		};
+		const operation = run.trace.operation(op);
+		if (outcome !== "Ok" || !operation || operation.type === "LeaderWrite" || isRead(operation)) return;
+		yield {
+			about: "commit",
+			atUs: sendingOf(cause, run.trace)?.atUs ?? atUs,
+			op
+		};
+	}
+	function* latestStaleRead({ session }, atUs) {
+		const [read] = session.lanes(Math.max(0, atUs - RECENT_US), atUs).ops.filter(({ stale, returnedUs }) => stale && (returnedUs ?? 1e400) <= atUs).sort((a, b) => (b.returnedUs ?? 0) - (a.returnedUs ?? 0));
+		if (read?.returnedUs) yield {
+			about: "stale-read",
+			atUs: read.returnedUs,
+			op: read.op
+		};
+	}
+	function* latestWin(run, server, atUs) {
+		for (const earlier of run.before(run.stretch(atUs, atUs).endSeq)) {
+			const pointer = ofServerEvent(earlier);
+			if (pointer?.about !== "win" || pointer.server !== server) continue;
+			yield pointer;
+			return;
+		}
+	}
+	/** A candidate has received one refusal too many, or has heard of the winner. If any voter had a better log, the sentence says that. */
+	function* ofDefeat(run, { event: last, cause, seq, atUs }) {
+		const packet = packetOf(cause, run.trace);
+		if (packet?.type !== "Raft") return;
+		const { from, to: candidate, term } = packet.message;
+		if (last.type !== "Delivered") {
+			if (run.session.roleAt(seq, candidate)?.term === term) yield* latestWin(run, serverName(from), atUs);
+			return;
+		}
+		const replied = /* @__PURE__ */ new Set([from]);
+		let chosen = null;
+		for (const earlier of run.before(seq)) {
+			const { event } = earlier;
+			const arrived = event.type === "Delivered" ? packetOf(earlier.cause, run.trace) : null;
+			if (arrived?.type === "Raft" && arrived.message.to === candidate && arrived.message.body.type === "RequestVoteReply") replied.add(arrived.message.from);
+			if (event.type !== "Noted") continue;
+			const { server, note } = event;
+			if (server === candidate && note.type === "Became") break;
+			if (note.type !== "VoteRefused" || note.candidate !== candidate || !replied.has(server)) continue;
+			if (!chosen || note.because.type === "AlreadyVoted" || note.because.type === "LogBehind") chosen = earlier;
+			if (note.because.type === "LogBehind") break;
+		}
+		const pointer = chosen && ofServerEvent(chosen);
+		if (pointer) yield pointer;
+	}
+	// www/run/explain/answer-slugs.ts
+	var REFUSAL_ANSWERS;
+	var init_answer_slugs = __esmMin((() => {
+		REFUSAL_ANSWERS = {
+			StaleTerm: "terms",
+			AlreadyVoted: "one-vote",
+			LogBehind: "up-to-date-vote",
+			HearsLeader: "leader-stickiness",
+			NoVote: "learners-vote",
+			LogTooShort: "log-check",
+			TermMismatch: "log-check"
+		};
+	}));
+	// www/run/explain/rule-behind.ts
+	init_phrase();
+	init_answer_slugs();
+	init_format();
+	init_phrases();
+	/** More servers than this are counted, and not named. */
+	var MOST_NAMED = 3;
+	var phrase = phraseOf;
+	var ruleBehind = (fact) => ({
+		clause: clauseOf(fact),
+		explainedIn: answerOf$1(fact)
+	});
+	var ruleSentence = (fact, vocabulary = {}) => plainText(rendered([clauseOf(fact)], vocabulary));
+	function answerOf$1(fact) {
+		switch (fact.kind) {
+			case "vote-refused":
+				if (fact.because.type === "HearsLeader" && fact.isPreVote) return "pre-vote";
+				return hasVotedForItself(fact) ? "split-vote" : REFUSAL_ANSWERS[fact.because.type];
+			case "won": return fact.sets.length > 1 ? "both-majorities" : "election-majority";
+			case "timed-out": return "heartbeats";
+			case "pre-vote": return "pre-vote";
+			case "split-vote": return "split-vote";
+			case "transfer-waits": return "transfer-caught-up";
+			case "lost-forward": return "client-finds-leader";
+			case "read-needs-index": return "how-reads-work";
+			case "append-refused": return fact.because.type === "StaleTerm" ? "stale-append" : REFUSAL_ANSWERS[fact.because.type];
+			case "committed":
+			case "too-few-copies":
+				if (fact.sets.length > 1) return "both-majorities";
+				return fact.learners.length > 0 ? "promote-caught-up" : "commit-majority";
+			case "old-term": return "own-term-commit";
+			case "higher-term": return "leader-steps-down";
+			case "check-quorum": return "check-quorum";
+			case "overwritten": return "log-repair";
+			case "skipped-retry": return "client-session";
+			case "snapshot": return "install-snapshot";
+			case "read-needs-commit": return "own-term-read";
+			case "read-needs-majority":
+			case "stale-leader": return "read-round";
+			case "stale-copy": return "stale-read";
+			case "stale-lease": return "lease-drift";
+		}
+	}
+	var hasVotedForItself = ({ server, because }) => because.type === "AlreadyVoted" && serverName(because.candidate) === server;
+	function clauseOf(fact) {
+		const server = named$5(fact.server);
+		switch (fact.kind) {
+			case "vote-refused":
+			case "append-refused": return refusalClause(fact);
+			case "won":
+			case "timed-out":
+			case "pre-vote":
+			case "split-vote":
+			case "transfer-waits": return electionClause(fact);
+			case "lost-forward": return phrase("Only a leader can add a write to the log, so # forwarded it to # and kept no copy. That message was lost, and only # can send the write again", server, named$5(fact.leader), named$5(fact.client));
+			case "committed": return commitClause(fact);
+			case "too-few-copies": return shortfallClause(fact);
+			case "old-term": return oldTermClause(fact);
+			case "higher-term": return phrase("A leader steps down as soon as it sees a higher term: # led term #, and a message from # carried term #", server, termOf$1(fact.led), named$5(fact.sender), termOf$1(fact.term));
+			case "check-quorum": return phrase("With CheckQuorum, a leader steps down unless a majority answers it within an election timeout, and a majority here is #", fact.sets.every(({ voters }) => voters.includes(fact.server)) ? phrase("#, including # itself", majority(fact.sets), server) : majority(fact.sets));
+			case "overwritten": return phrase(fact.isUncommitted ? "Where logs conflict, the leader’s wins: #, so # deletes its own from there on. That entry was not committed, so no server has applied it" : "Where logs conflict, the leader’s wins: #, so # deletes its own from there on", conflict(fact.index, fact, server, named$5(fact.leader)), server);
+			case "skipped-retry": return skipClause(fact);
+			case "snapshot": return phrase("A leader cannot send entries that it has compacted, and # needs some of those, so # sends its snapshot through entry # instead", named$5(fact.follower), server, fact.through);
+			case "read-needs-majority":
+			case "read-needs-commit":
+			case "read-needs-index":
+			case "stale-copy":
+			case "stale-leader":
+			case "stale-lease": return readClause(fact);
+		}
+	}
+	/** `3 of 5` */
+	function majority(sets) {
+		const counts = sets.flatMap(({ needed, voters }) => [needed, voters.length]);
+		return phrase(sets.length > 1 ? "# of # new and # of # old voters" : "# of #", ...counts);
+	}
+	var conflict = (index, terms, own, leader) => phrase("entry # is from term # on #, but from term # on #", index, termOf$1(terms.ours), own, termOf$1(terms.theirs), leader);
+	function electionClause(fact) {
+		const server = named$5(fact.server);
+		switch (fact.kind) {
+			case "won": return winClause(fact);
+			case "timed-out": return phrase("A server starts an election when its election timer runs out: # moves to term # and votes for itself", server, termOf$1(fact.term));
+			case "pre-vote": return phrase("With PreVote, a server whose timer runs out first asks the others, so # starts an election only if a majority (#) would vote for it", server, majority(fact.sets));
+			case "split-vote": return splitClause(fact);
+			case "transfer-waits": return phrase("A leader hands over only once its successor has acknowledged its whole log, and # had not done so when # began the transfer", named$5(fact.successor), server);
+		}
+	}
+	function winClause({ server, term, sets, voters }) {
+		const [winner, now] = [named$5(server), termOf$1(term)];
+		const others = voters.filter((name) => name !== server);
+		let votes = phrase("# got # votes in term #", winner, voters.length, now);
+		if (others.length === 0) votes = phrase("# is the only voter", winner);
+		else if (others.length < voters.length && others.length <= MOST_NAMED) votes = phrase("in term #, # got its own vote and #", now, winner, phrase(others.length > 1 ? "those of #" : "that of #", listOf$1(others.map(named$5))));
+		return phrase("A candidate needs votes from a majority (#) to become the leader: #", majority(sets), votes);
+	}
+	function splitClause({ term, sets, candidates }) {
+		let tally = listOf$1(candidates.map(({ name, votes }) => phrase("# got #", named$5(name), votes)));
+		if (candidates.length > MOST_NAMED) tally = phrase("the best of # candidates got #", candidates.length, Math.max(...candidates.map(({ votes }) => votes)));
+		return phrase("A server votes only once per term, so candidates can split the votes and none gets a majority (#): in term #, #", majority(sets), termOf$1(term), tally);
+	}
+	function refusalClause(fact) {
+		const { because } = fact;
+		const isVote = fact.kind === "vote-refused";
+		const [server, asker] = [named$5(fact.server), named$5(isVote ? fact.candidate : fact.leader)];
+		const mustMatch = "A follower accepts entries only if its log matches the leader’s up to that point: #";
+		switch (because.type) {
+			case "StaleTerm": return phrase("A server rejects any request from an earlier term: #’s is from term #, and # is already in term #", asker, termOf$1(because.theirs), server, termOf$1(because.ours));
+			case "AlreadyVoted": {
+				const term = termOf$1(isVote ? fact.term : 0);
+				if (isVote && hasVotedForItself(fact)) return phrase("A server votes only once per term, and a candidate votes for itself, so # has no vote left for # in term #", server, asker, term);
+				return phrase("A server votes only once per term, and # has already voted for # in term #", server, named$5(serverName(because.candidate)), term);
+			}
+			case "LogBehind": return phrase("A server votes only for a candidate whose log is at least as up to date as its own: #", comparedLogs(because, server, asker));
+			case "HearsLeader": return phrase("With #, a server supports no candidate while it believes that a leader is alive, and #", phrase(isVote && fact.isPreVote ? "PreVote" : "leader stickiness"), knownLeader(fact.server, because.leader));
+			case "NoVote": return phrase("In this run only voters may vote, and # is not a voter in its own configuration", server);
+			case "LogTooShort": return phrase(mustMatch, phrase("# checks for entry #, which # does not have", asker, because.prevLogIndex, server));
+			case "TermMismatch": return phrase(mustMatch, conflict(because.prevLogIndex, because, server, asker));
+		}
+	}
+	function comparedLogs({ ourIndex, ourTerm, theirIndex, theirTerm }, voter, candidate) {
+		if (theirIndex === 0) return phrase("# has entries, and # has none", voter, candidate);
+		const [ours, theirs] = [termOf$1(ourTerm), termOf$1(theirTerm)];
+		if (ourTerm !== theirTerm) return phrase("#’s log ends in term #, but #’s only in term #", voter, ours, candidate, theirs);
+		return phrase("both logs end in term #, but #’s reaches entry # and #’s only entry #", ours, voter, ourIndex, candidate, theirIndex);
+	}
+	function knownLeader(server, leader) {
+		if (leader === null) return phrase("# may have heard from one recently", named$5(server));
+		if (serverName(leader) === server) return phrase("# is the leader itself", named$5(server));
+		return phrase("# still regards # as the leader", named$5(server), named$5(serverName(leader)));
+	}
+	function commitClause({ sets, learners }) {
+		if (sets.length > 1) return phrase("While the voters change, an entry needs a majority of both groups: #", majority(sets));
+		const [first = "", second] = sets[0]?.voters ?? [];
+		return phrase(learners.length > 0 ? "Learners do not count: an entry is committed once a majority of the voters has stored it, and #" : "An entry is committed once a majority has stored it, and #", second ? phrase("# is a majority", majority(sets)) : phrase("# is the only voter", named$5(first)));
+	}
+	function shortfallClause({ entry, sets, learners, holders }) {
+		if (sets.length > 1) return phrase("While the voters change, an entry needs a majority of both groups: #", majority(sets));
+		const voters = holders.filter((name) => sets[0]?.voters.includes(name));
+		const [first] = voters;
+		let copies = phrase("only # voters have #", voters.length, entry.name);
+		if (first === void 0) copies = phrase("no voter has #", entry.name);
+		else if (voters.length === holders.length && holders.length <= MOST_NAMED) copies = phrase("# is only on #", entry.name, listOf$1(holders.map(named$5)));
+		else if (voters.length === 1) copies = phrase("the only voter that has # is #", entry.name, named$5(first));
+		return phrase(learners.length > 0 ? "Learners do not count: an entry needs a majority of the voters (#), and #" : "An entry is committed only once a majority (#) has stored it, and #", majority(sets), copies);
+	}
+	function oldTermClause({ server, entry, leaderTerm, committedWith }) {
+		return phrase(committedWith === null ? "A leader does not commit an entry of an earlier term by counting copies: # is from term #, so # must first get an entry of term # onto a majority. Until then, it is not committed on any server" : "A leader commits an entry of an earlier term only together with one of its own: # is from term #, and is committed with entry # of term #", entry.name, termOf$1(entry.term), committedWith ?? named$5(server), termOf$1(leaderTerm));
+	}
+	function skipClause({ client, entry, appliedAt, isSameRequest }) {
+		if (isSameRequest) return phrase("Servers remember each client’s latest request and skip repeats: # was already applied as entry #, so entry # changes nothing", entry.name, appliedAt, entry.index);
+		return phrase("Servers remember each client’s latest request and skip older ones: entry # has a later request from #, so # changes nothing", appliedAt, named$5(client), entry.name);
+	}
+	function readClause(fact) {
+		const server = named$5(fact.server);
+		switch (fact.kind) {
+			case "read-needs-majority": return phrase(fact.hasNoLease ? "Without a valid lease, # answers a read only after a majority (#) confirms that it still leads" : "A leader may have been replaced without knowing it, so # answers a read only after a majority (#) confirms that it still leads", server, majority(fact.sets));
+			case "read-needs-commit": return phrase("A new leader does not know what is committed until it commits an entry of its own term, so # holds reads until it has committed one in term #", server, termOf$1(fact.term));
+			case "read-needs-index": return phrase("A follower answers a read only after it has applied its log up to the index that the leader has given it, and # has not applied entry # yet", server, fact.index);
+			case "stale-copy": return phrase("In this read mode, # answers from its own copy without asking any other server, so it can miss newer writes. Raft as in the paper does not read like this: only a leader answers, once a majority confirms that it still leads", server);
+			case "stale-leader":
+			case "stale-lease": return phrase(fact.kind === "stale-lease" ? "A lease is safe only if it ends before another leader is elected, but # still trusts its lease after #" : "In this read mode, # answers without checking that it still leads, so it does not notice that #", server, fact.successor ? phrase("# has replaced it", named$5(fact.successor)) : phrase("a later term has begun"));
+		}
+	}
+	// www/diagrams/trace-queries/rules/commits.ts
+	init_format();
+	init_operation();
+	init_quorum();
+	/** Without these, a leader counts copies in another way than the sentences say. */
+	var COUNTING_RULES = [
+		"commit-majority",
+		"both-majorities",
+		"removed-does-not-count"
+	];
+	/** Of the entries that one event commits, or that wait for one entry, only this many at the end are looked at. */
+	var MOST_COMMITTED = 16;
+	/** The entries that an event is the first to commit. Empty unless it is a leader's commit. */
+	function newlyCommitted({ session }, { event, seq }) {
+		if (event.type !== "Committed") return [];
+		const from = Math.max(1, event.through - MOST_COMMITTED + 1);
+		return session.logAt(seq, event.server, from, event.through - from + 1).filter(({ index, term }) => index <= event.through && !session.wasCommittedAt(seq, index, term));
+	}
+	/** The rule behind a leader's commit of these entries. A skipped retry comes first, then an entry of an earlier term. */
+	function ruleOfCommit(run, commit, cells) {
+		const { event, seq, atUs, cause } = commit;
+		const last = cells.at(-1);
+		if (event.type !== "Committed" || !last || cause === null) return null;
+		const { server: id, through } = event;
+		const server = serverName(id);
+		const leader = run.session.roleAt(cause + 1, id);
+		if (leader?.role !== "leader") return null;
+		const skipped = skippedRetry(run, seq, server, cells);
+		if (skipped) return skipped;
+		if (run.isAnyOff(atUs, ...COUNTING_RULES) || run.cell(seq, id, through)?.term !== leader.term) return null;
+		const { holders } = run.session.copiesAt(seq, through, leader.term);
+		if (!isMajority$1(run.session.majoritiesAt(cause + 1, Uint32Array.from(holders, serverNumber), id))) return null;
+		const old = cells.findLast(({ term, kind }) => term < leader.term && (kind !== "noop" || cells.length === 1));
+		if (old && !run.isAnyOff(atUs, "own-term-commit")) return {
+			kind: "old-term",
+			server,
+			entry: namedEntry(old),
+			leaderTerm: leader.term,
+			committedWith: through
+		};
+		const [sets, learners] = [run.voterSets(cause + 1, id), run.learners(cause + 1, id, through)];
+		return {
+			kind: "committed",
+			server,
+			entry: namedEntry(last),
+			sets,
+			learners
+		};
+	}
+	/** A request that must not be skipped has a `+` after its number, and does not match. */
+	var REQUEST = /^(C\d+)\.(\d+) /;
+	/** Finds a write among these entries whose session has already applied it, or a later request (thesis 6.3). */
+	function skippedRetry(run, seq, server, cells) {
+		for (const cell of cells.toReversed()) {
+			if (!cell.operation || isRead(cell.operation)) continue;
+			const found = requestsSince(run, seq, cell);
+			if (!found) continue;
+			const { own, client, requests } = found;
+			const [applied] = requests.filter(({ session, op, index }) => session === own.session && op >= own.op && index < own.index).filter(({ index, term }) => run.session.wasCommittedAt(seq + 1, index, term)).sort((a, b) => a.index - b.index);
+			if (!applied) continue;
+			const isSameRequest = applied.op === own.op;
+			return {
+				kind: "skipped-retry",
+				server,
+				client,
+				entry: namedEntry(cell),
+				appliedAt: applied.index,
+				isSameRequest
+			};
+		}
+		return null;
+	}
+	/** The request of an entry, and all requests that have been written to a log since its client first sent it. */
+	function requestsSince(run, seq, cell) {
+		const requests = [];
+		let own;
+		for (const { event } of run.before(seq)) {
+			if (own && event.type === "Invoked" && event.op === own.op) return {
+				own,
+				client: `C${event.client}`,
+				requests
+			};
+			const append = event.type === "Written" && event.write.append;
+			if (!append) continue;
+			for (const [i, { term, payload }] of append.entries.entries()) {
+				const [, session, op] = payload.type === "command" && REQUEST.exec(payload.text) || [];
+				const isOwn = append.first + i === cell.index && term === cell.term;
+				if (session === void 0 && isOwn) return null;
+				if (session === void 0) continue;
+				const request = {
+					index: append.first + i,
+					term,
+					session,
+					op: Number(op)
+				};
+				requests.push(request);
+				if (isOwn) own = request;
+			}
+		}
+		return null;
+	}
+	/** Why the leader that has an entry has not committed it. `null` if no leader has it, or it only waits for replies. */
+	function ruleOfOpenEntry(run, { seq, atUs }, { index, term }) {
+		const { session } = run;
+		if (session.wasCommittedAt(seq, index, term) || run.isAnyOff(atUs, ...COUNTING_RULES)) return null;
+		const { holders } = session.copiesAt(seq, index, term);
+		const [leader] = holders.flatMap((name) => session.roleAt(seq, serverNumber(name)) ?? []).filter(({ isUp, role }) => isUp && role === "leader").sort((a, b) => b.term - a.term);
+		if (!leader) return null;
+		const id = serverNumber(leader.name);
+		const cell = run.cell(seq, id, index);
+		if (!cell) return null;
+		const server = leader.name;
+		const old = run.isAnyOff(atUs, "own-term-commit") ? void 0 : waitingOldEntry(run, seq, leader, cell);
+		if (old) return {
+			kind: "old-term",
+			server,
+			entry: namedEntry(old),
+			leaderTerm: leader.term,
+			committedWith: null
+		};
+		if (isOnMajority(run, seq, id, cell)) return null;
+		const learners = run.learners(seq, id, index).filter((name) => holders.includes(name));
+		const sets = run.voterSets(seq, id);
+		return {
+			kind: "too-few-copies",
+			server,
+			entry: namedEntry(cell),
+			sets,
+			learners,
+			holders
+		};
+	}
+	/**
+	* The entry of an earlier term that a majority has in vain: `cell` itself, or a write that waits for it. In Figure 8 (c) the leader's
+	* own entry has too few copies, but what needs explaining is the write before it.
+	*/
+	function waitingOldEntry(run, seq, leader, cell) {
+		const id = serverNumber(leader.name);
+		if (cell.term < leader.term) return isOnMajority(run, seq, id, cell) ? cell : void 0;
+		if (isOnMajority(run, seq, id, cell)) return void 0;
+		const from = Math.max(1, cell.index - MOST_COMMITTED);
+		return run.session.logAt(seq, id, from, cell.index - from).filter(({ term, kind }) => term < leader.term && kind !== "noop").filter(({ index, term }) => !run.session.wasCommittedAt(seq, index, term)).findLast((old) => isOnMajority(run, seq, id, old));
+	}
+	function isOnMajority({ session }, seq, leader, { index, term }) {
+		const { holders } = session.copiesAt(seq, index, term);
+		return isMajority$1(session.majoritiesAt(seq, Uint32Array.from(holders, serverNumber), leader));
+	}
+	// www/diagrams/trace-queries/rules/elections.ts
+	init_causes();
+	init_format();
+	init_quorum();
+	/** Of the elections of a stretch, only this many at the end are looked at. */
+	var MOST_TERMS = 4;
+	/** `won` is the event in which a server becomes the leader. */
+	function ruleOfWin(run, won, id) {
+		const { seq, atUs } = won;
+		if (run.isAnyOff(atUs, "election-majority", "votes-of-this-term", "both-majorities", "removed-does-not-count")) return null;
+		const leader = run.session.roleAt(seq + 1, id);
+		if (!leader) return null;
+		const sets = run.voterSets(seq, id);
+		const voters = [...new Set(leader.votes)].filter((name) => sets.some((set) => set.voters.includes(name)));
+		if (!isMajority$1(run.session.majoritiesAt(seq, Uint32Array.from(voters, serverNumber), id))) return null;
+		voters.sort((a, b) => serverNumber(a) - serverNumber(b));
+		return {
+			kind: "won",
+			server: leader.name,
+			term: leader.term,
+			sets,
+			voters
+		};
+	}
+	/** Why a server has become a candidate, or asks for pre-votes. */
+	function ruleOfCampaign(run, { seq, cause }, id, { role, term }) {
+		const server = serverName(id);
+		const packet = packetOf(cause, run.trace);
+		const hasPreVotes = packet?.type === "Raft" && packet.message.body.type === "PreVoteReply";
+		if (role === "preCandidate" || hasPreVotes) return {
+			kind: "pre-vote",
+			server,
+			sets: run.voterSets(seq, id)
+		};
+		return cause !== null && run.trace.event(cause)?.event.type === "TimerFired" ? {
+			kind: "timed-out",
+			server,
+			term
+		} : null;
+	}
+	/**
+	* The latest election of a stretch that a candidate would have won if the servers that it asked had not voted for rivals. An election
+	* that only begins at the stretch's end stands for the one before it. `isStated` says that the sentence itself names those votes as the
+	* reason, so no refusal is needed to show it.
+	*/
+	function ruleOfSplitVote(run, stretch, isStated = false) {
+		const { fromUs, toUs, fromSeq, endSeq } = stretch;
+		if (run.isAnyOff(toUs, "one-vote", "durable-vote", "synced-vote", "election-majority")) return null;
+		const terms = /* @__PURE__ */ new Set();
+		for (const { event } of run.between(fromSeq, endSeq)) if (event.type === "Noted" && event.note.type === "Became" && event.note.role === "candidate") terms.add(fromUs === toUs ? event.note.term - 1 : event.note.term);
+		for (const term of [...terms].sort((a, b) => b - a).slice(0, MOST_TERMS)) {
+			const tallies = talliesOf(run, endSeq, term);
+			const [first] = tallies.keys();
+			const sets = first === void 0 ? [] : run.voterSets(endSeq, first);
+			const [set, joint] = sets;
+			if (first === void 0 || !set || joint) continue;
+			const count = (names) => set.voters.filter((name) => names.includes(name)).length;
+			const all = [...tallies.values()];
+			const cast = all.flatMap(({ votes }) => votes);
+			const wasDecisive = all.some(({ votes, taken }) => count(isStated ? cast : [...votes, ...taken]) >= set.needed);
+			if (all.length < 2 || !wasDecisive || all.some(({ votes }) => count(votes) >= set.needed)) continue;
+			const candidates = Array.from(tallies, ([id, { votes }]) => ({
+				name: serverName(id),
+				votes: count(votes)
+			}));
+			return {
+				kind: "split-vote",
+				server: serverName(first),
+				term,
+				sets,
+				candidates
+			};
+		}
+		return null;
+	}
+	/** By candidate, in their order. Empty if the term has a winner, or if the search does not reach its beginning. */
+	function talliesOf(run, endSeq, term) {
+		const tallies = /* @__PURE__ */ new Map();
+		function tallyOf(id) {
+			const tally = tallies.get(id) ?? {
+				votes: [],
+				taken: []
+			};
+			tallies.set(id, tally);
+			return tally;
+		}
+		for (const { event, cause, seq } of run.before(endSeq)) {
+			if (event.type !== "Noted") continue;
+			const { server, note } = event;
+			const packet = packetOf(cause, run.trace);
+			const isAsked = packet?.type === "Raft" && packet.message.body.type === "RequestVote" && packet.message.term === term;
+			if (isAsked && note.type === "VoteGranted") tallyOf(note.candidate).votes.push(serverName(server));
+			if (isAsked && note.type === "VoteRefused" && note.because.type === "AlreadyVoted") tallyOf(note.candidate).taken.push(serverName(server));
+			if (note.type !== "Became" || note.term !== term) continue;
+			if (note.role === "leader") return /* @__PURE__ */ new Map();
+			if (note.role === "candidate") tallyOf(server).votes.push(serverName(server));
+			if (isFirstOfTerm(run, seq, term)) return new Map([...tallies].sort(([a], [b]) => a - b));
+		}
+		return /* @__PURE__ */ new Map();
+	}
+	function isFirstOfTerm({ session }, seq, term) {
+		for (let id = 1;; id++) {
+			const server = session.roleAt(seq, id);
+			if (!server) return true;
+			if (server.term >= term) return false;
+		}
+	}
+	/** The latest transfer of the leadership, unless its leader has told the successor to take over. */
+	function ruleOfTransfer(run, { endSeq }) {
+		for (const { event, atUs } of run.before(endSeq)) {
+			if ((event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message : null)?.body.type === "TimeoutNow") return null;
+			if (event.type !== "Noted" || event.note.type !== "TransferStarted") continue;
+			if (run.isAnyOff(atUs, "transfer-caught-up")) return null;
+			return {
+				kind: "transfer-waits",
+				server: serverName(event.server),
+				successor: serverName(event.note.to)
+			};
+		}
+		return null;
+	}
+	// www/diagrams/trace-queries/rules/events.ts
+	init_causes();
+	init_format();
+	function ruleOfEvent(run, traceEvent) {
+		const { event } = traceEvent;
+		if (event.type === "Noted") return ruleOfNote(run, traceEvent, event);
+		if (event.type === "Sent" && event.packet.type === "Raft") return snapshotIn(event.packet.message);
+		if (event.type === "Restored") return snapshotIn(messageBehind(run, traceEvent));
+		return null;
+	}
+	function messageBehind({ trace }, { cause }) {
+		const packet = packetOf(cause, trace);
+		return packet?.type === "Raft" ? packet.message : null;
+	}
+	function snapshotIn(message) {
+		if (message?.body.type !== "InstallSnapshot") return null;
+		const [server, follower] = [serverName(message.from), serverName(message.to)];
+		return {
+			kind: "snapshot",
+			server,
+			follower,
+			through: message.body.snapshot.lastIndex
+		};
+	}
+	function ruleOfNote(run, traceEvent, { server: id, note }) {
+		const { seq, atUs } = traceEvent;
+		const server = serverName(id);
+		switch (note.type) {
+			case "VoteRefused": {
+				const { because } = note;
+				const term = run.session.roleAt(seq, id)?.term;
+				const request = messageBehind(run, traceEvent);
+				if (term === void 0 || !request) return null;
+				if (because.type === "LogBehind" && run.isAnyOff(atUs, "term-before-index")) return null;
+				const isPreVote = request.body.type === "PreVote";
+				return {
+					kind: "vote-refused",
+					server,
+					candidate: serverName(note.candidate),
+					because,
+					term,
+					isPreVote
+				};
+			}
+			case "AppendRefused": return {
+				kind: "append-refused",
+				server,
+				leader: serverName(note.leader),
+				because: note.because
+			};
+			case "QuorumLost": return {
+				kind: "check-quorum",
+				server,
+				sets: run.voterSets(seq, id)
+			};
+			case "Became": {
+				if (note.role === "leader") return ruleOfWin(run, traceEvent, id);
+				if (note.role !== "follower") return ruleOfCampaign(run, traceEvent, id, note);
+				const before = run.session.roleAt(seq, id);
+				if (before?.role !== "leader" || !before.isUp || before.term >= note.term) return null;
+				const message = messageBehind(run, traceEvent);
+				if (message?.term !== note.term) return null;
+				const sender = serverName(message.from);
+				return {
+					kind: "higher-term",
+					server,
+					led: before.term,
+					sender,
+					term: note.term
+				};
+			}
+			case "Truncated": {
+				const message = messageBehind(run, traceEvent);
+				if (message?.body.type !== "AppendEntries") return null;
+				const ours = run.cell(seq, id, note.from)?.term;
+				const theirs = message.body.entries[note.from - message.body.prevLogIndex - 1]?.term;
+				if (ours === void 0 || theirs === void 0 || ours === theirs) return null;
+				return {
+					kind: "overwritten",
+					server,
+					leader: serverName(message.from),
+					index: note.from,
+					ours,
+					theirs,
+					isUncommitted: isUncommitted(run, seq, note.from, ours)
+				};
+			}
+			default: return null;
+		}
+	}
+	/**
+	* Whether the events since its term began show that no server has committed an entry. `wasCommittedAt` knows only the first entry
+	* that was committed at an index, and with a rule off there can be a second.
+	*/
+	function isUncommitted(run, endSeq, index, term) {
+		for (const { event, seq } of run.before(endSeq)) {
+			if (event.type === "Committed" && event.through >= index && run.cell(seq, event.server, index)?.term === term) return false;
+			const note = event.type === "Noted" ? event.note : null;
+			if (note?.type === "Became" && note.role === "leader" && note.term === term) return !run.session.wasCommittedAt(endSeq, index, term);
+		}
+		return false;
+	}
+	// www/diagrams/trace-queries/rules/forwarding.ts
+	init_causes();
+	init_format();
+	/** `null` unless the client's latest attempt before `endSeq` was lost between two servers. */
+	function ruleOfLostForward(run, write, endSeq) {
+		if (endSeq - write.seq > 2e4) return null;
+		const isRequest = (packet) => packet.type === "Request" && packet.op === write.op;
+		let fact = null;
+		for (const { event, cause } of run.between(write.seq, endSeq)) {
+			if (event.type === "Sent" && isRequest(event.packet)) fact = null;
+			const packet = event.type === "Lost" || event.type === "Delivered" ? packetOf(cause, run.trace) : null;
+			if (packet?.type !== "Forwarded" || !isRequest(packet.packet)) continue;
+			if (event.type === "Delivered") return null;
+			fact = {
+				kind: "lost-forward",
+				server: serverName(packet.from),
+				leader: serverName(packet.to),
+				client: write.client
+			};
+		}
+		return fact;
+	}
+	// www/diagrams/trace-queries/rules/reads.ts
+	init_causes();
+	init_format();
+	init_quorum();
+	init_stale_answer();
+	/** Why this read, which ended before `endSeq`, was stale. `null` unless its server answered without asking another one. */
+	function ruleOfStaleRead(run, read, endSeq) {
+		const { session, trace } = run;
+		for (const { event, cause } of run.between(read.seq, endSeq)) {
+			if (event.type !== "Returned" || event.op !== read.op) continue;
+			const answer = sendingOf(cause, trace);
+			const query = answer && packetOf(answer.cause, trace);
+			if (!answer || query?.type !== "Query" || query.op !== read.op || query.mode === "read-index") return null;
+			const server = serverName(query.to);
+			if (query.mode === "stale") return {
+				kind: "stale-copy",
+				server
+			};
+			const why = staleCause(server, query.mode, standingIn(session.lanes(answer.atUs, answer.atUs)), (ids) => isMajority$1(session.majoritiesAt(answer.seq, Uint32Array.from(ids, serverNumber), query.to)));
+			if (why.kind === "behind") return query.mode === "lease" ? null : {
+				kind: "stale-copy",
+				server
+			};
+			return {
+				kind: why.kind === "lease" ? "stale-lease" : "stale-leader",
+				server,
+				successor: why.successor
+			};
+		}
+		return null;
+	}
+	/** Why a server has not answered this read before an event. */
+	function ruleOfWaitingRead(run, read, { seq, atUs }) {
+		const { operation } = read;
+		if (operation.type !== "Read" || operation.mode !== "read-index" && operation.mode !== "lease") return null;
+		const holder = holderOf(run, read, seq);
+		if (!holder) return ruleOfReadAtFollower(run, read, seq);
+		const { id, term } = holder;
+		const server = serverName(id);
+		const commitIndex = commitIndexOf(run, id, seq);
+		if (commitIndex === null) return null;
+		if (!run.session.wasCommittedAt(seq, commitIndex, term) && !run.isAnyOff(atUs, "own-term-read")) return {
+			kind: "read-needs-commit",
+			server,
+			term
+		};
+		if (run.isAnyOff(atUs, "read-round", "read-majority", "both-majorities")) return null;
+		const hasNoLease = operation.mode === "lease";
+		return {
+			kind: "read-needs-majority",
+			server,
+			sets: run.voterSets(seq, id),
+			hasNoLease
+		};
+	}
+	/** A follower has the leader's read index for this read, and waits until it has applied that entry. */
+	function ruleOfReadAtFollower(run, read, endSeq) {
+		if (endSeq - read.seq > 2e4) return null;
+		let asked = null;
+		let index = null;
+		for (const { event, cause } of run.between(read.seq, endSeq)) {
+			const packet = packetOf(cause, run.trace);
+			const sent = event.type === "Sent" ? event.packet : null;
+			if (packet?.type === "Query" && packet.op === read.op && sent?.type === "Raft" && sent.message.body.type === "ReadIndex") [asked, index] = [{
+				server: sent.message.from,
+				id: sent.message.body.id
+			}, null];
+			if (!asked) continue;
+			const reply = event.type === "Delivered" && packet?.type === "Raft" ? packet.message : null;
+			if (reply?.to === asked.server && reply.body.type === "ReadIndexReply" && reply.body.id === asked.id) index = reply.body.index;
+			const isAnswered = sent?.type === "Response" && sent.op === read.op && sent.from === asked.server;
+			const stops = (event.type === "Crashed" || event.type === "PoweredOff") && event.server === asked.server;
+			if (isAnswered || stops) asked = null;
+		}
+		return asked && index !== null ? {
+			kind: "read-needs-index",
+			server: serverName(asked.server),
+			index
+		} : null;
+	}
+	/** The leader that has received a read, has not answered it, and still leads the same term. */
+	function holderOf(run, read, endSeq) {
+		if (endSeq - read.seq > 2e4) return null;
+		const arrivals = /* @__PURE__ */ new Map();
+		for (const { event, cause, seq } of run.between(read.seq, endSeq)) {
+			const arrived = event.type === "Delivered" ? packetOf(cause, run.trace) : null;
+			if (arrived?.type === "Query" && arrived.op === read.op) arrivals.set(arrived.to, seq);
+			const relayed = arrived?.type === "Raft" && arrived.message.body.type === "ReadIndex" ? arrived.message : null;
+			if (relayed && arrivals.has(relayed.from)) arrivals.set(relayed.to, seq);
+			const sent = event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message : null;
+			if (sent?.body.type === "ReadIndexReply" && arrivals.has(sent.to)) arrivals.delete(sent.from);
+			if (event.type === "Sent" && event.packet.type === "Response" && event.packet.op === read.op) {
+				if (event.packet.reply.type === "Done") return null;
+				arrivals.delete(event.packet.from);
+			}
+		}
+		for (const [id, seq] of arrivals) {
+			const [then, now] = [run.session.roleAt(seq, id), run.session.roleAt(endSeq, id)];
+			if (then?.role === "leader" && now?.role === "leader" && now.isUp && now.term === then.term) return {
+				id,
+				term: now.term
+			};
+		}
+		return null;
+	}
+	/** From the leader's latest commit or AppendEntries. */
+	function commitIndexOf(run, leader, endSeq) {
+		for (const { event } of run.before(endSeq)) {
+			if (event.type === "Committed" && event.server === leader) return event.through;
+			const message = event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message : null;
+			if (message?.from === leader && message.body.type === "AppendEntries") return message.body.leaderCommit;
+		}
+		return null;
+	}
+	// www/diagrams/trace-queries/rules/search.ts
+	init_format();
+	init_operation();
+	init_excerpt();
+	/** Of the events that fit a topic, only this many are looked at. */
+	var MOST_CANDIDATES = 50;
+	/** The rule that says the most. Among equals, that of the topic that the sentence mentions first. */
+	function ruleOfTopics(run, stretch, topics) {
+		let best = null;
+		for (const topic of topics) {
+			const fact = ruleOfTopic(run, stretch, topic);
+			if (!fact) continue;
+			const rank = rankOf(fact);
+			if (rank === 0) return fact;
+			if (!best || rank < best.rank) best = {
+				fact,
+				rank
+			};
+		}
+		return best?.fact ?? null;
+	}
+	/**
+	* Lower ranks come first. For “Entry 4 is committed. S4 installs a snapshot.”, a reader asks about the snapshot. For “S1 learns of
+	* term 2 and steps down. The new leader overwrites x=1.”, the first sentence has its reason already.
+	*/
+	function rankOf(fact) {
+		if (fact.kind === "committed" || fact.kind === "timed-out" || fact.kind === "pre-vote") return 2;
+		return fact.kind === "higher-term" || fact.kind === "won" ? 1 : 0;
+	}
+	/** Whether a rule applies in nearly every run. */
+	var isRoutine = (fact) => rankOf(fact) > 0;
+	function ruleOfTopic(run, stretch, topic) {
+		const end = {
+			seq: stretch.endSeq,
+			atUs: stretch.toUs
+		};
+		switch (topic.about) {
+			case "commit": return commitIn(run, stretch, topic);
+			case "open-entry": {
+				const index = topic.entries?.last;
+				const [holder] = topic.servers ?? [];
+				const term = topic.entries?.term ?? (index && holder && run.cell(end.seq, serverNumber(holder), index)?.term);
+				if (index && term) return ruleOfOpenEntry(run, end, {
+					index,
+					term
+				});
+				const op = topic.op ?? operationsIn(run, stretch, topic).at(-1)?.op;
+				const entry = op === void 0 ? void 0 : entriesOf$1(run, stretch, op).at(-1);
+				return entry ? ruleOfOpenEntry(run, end, entry) : null;
+			}
+			case "waiting-read": {
+				const read = operationsIn(run, stretch, topic).findLast(({ operation }) => isRead(operation));
+				return read ? ruleOfWaitingRead(run, read, end) : null;
+			}
+			case "stale-read": {
+				const read = operationsIn(run, stretch, topic).findLast(({ stale, returnedUs }) => stale && (returnedUs ?? 1e400) <= stretch.toUs);
+				return read ? ruleOfStaleRead(run, read, stretch.endSeq) : null;
+			}
+			case "lost-forward": {
+				const write = operationsIn(run, stretch, topic).findLast(({ operation }) => !isRead(operation));
+				return write ? ruleOfLostForward(run, write, stretch.endSeq) : null;
+			}
+			case "split-vote": return ruleOfSplitVote(run, stretch);
+			case "AlreadyVoted": return eventIn(run, stretch, topic) ?? ruleOfSplitVote(run, stretch, true);
+			case "transfer": return ruleOfTransfer(run, stretch);
+			default: return eventIn(run, stretch, topic);
+		}
+	}
+	/** The operations that were open during the stretch, and that the topic can mean. The oldest comes first. */
+	function operationsIn({ session }, { fromUs, toUs, endSeq }, topic) {
+		return session.lanes(fromUs, toUs).ops.filter(({ op, client, seq }) => seq < endSeq && op === (topic.op ?? op) && client === (topic.client ?? client)).filter(({ operation }) => topic.write === void 0 || topic.write === operationLabel(operation)).sort((a, b) => a.op - b.op);
+	}
+	/** The entries that were written for an operation, until the end of the stretch. */
+	function entriesOf$1(run, { endSeq }, op) {
+		const entries = [];
+		for (const { event } of run.before(endSeq)) {
+			if (event.type === "Invoked" && event.op === op) break;
+			const append = event.type === "Written" && event.write.append;
+			if (!append) continue;
+			for (const [i, { term, payload }] of append.entries.entries()) if (payload.type === "command" && idOf(payload.text)?.endsWith(`.${op}`)) entries.push({
+				index: append.first + i,
+				term
+			});
+		}
+		return entries.sort((a, b) => a.term - b.term || a.index - b.index);
+	}
+	function commitIn(run, stretch, { entries, op }) {
+		const own = op === void 0 ? null : entriesOf$1(run, stretch, op);
+		function isNamed({ index, term, kind }) {
+			if (own) return own.some((entry) => entry.index === index && entry.term === term);
+			return entries ? entries.first <= index && index <= entries.last : kind !== "noop";
+		}
+		const lowest = own?.[0] ? Math.min(...own.map(({ index }) => index)) : entries?.first ?? 0;
+		let ordinary = null;
+		let [highest, candidates] = [0, 0];
+		for (const traceEvent of run.between(stretch.fromSeq, stretch.endSeq)) {
+			const { event } = traceEvent;
+			if (event.type !== "Committed" || event.through < lowest || event.through <= highest) continue;
+			highest = event.through;
+			const fact = ruleOfCommit(run, traceEvent, newlyCommitted(run, traceEvent).filter(isNamed));
+			if (fact && fact.kind !== "committed") return fact;
+			ordinary = fact ?? ordinary;
+			if (++candidates === MOST_CANDIDATES) break;
+		}
+		return ordinary;
+	}
+	function fits(event, about) {
+		if (about === "snapshot") return event.type === "Restored" || event.type === "Sent" && event.packet.type === "Raft" && event.packet.message.body.type === "InstallSnapshot";
+		if (event.type !== "Noted") return false;
+		const { note } = event;
+		if (about === "append-refused") return note.type === "AppendRefused";
+		if (about === "overwritten") return note.type === "Truncated";
+		if (about === "step-down") return note.type === "QuorumLost" || note.type === "Became" && note.role === "follower";
+		if (about === "win") return note.type === "Became" && note.role === "leader";
+		if (about === "timeout") return note.type === "Became" && (note.role === "candidate" || note.role === "preCandidate");
+		return note.type === "VoteRefused" && [
+			"election",
+			"vote-refused",
+			note.because.type
+		].includes(about);
+	}
+	/** The server that a sentence about this event would name. */
+	function subjectOf(event, about) {
+		if (about === "election" && event.type === "Noted" && event.note.type === "VoteRefused") return event.note.candidate;
+		return "server" in event ? event.server : 0;
+	}
+	var isLeadersRefusal = ({ server, because }) => because.type === "HearsLeader" && because.leader !== null && serverName(because.leader) === server;
+	function eventIn(run, stretch, { about, servers = [] }) {
+		const events = [...run.between(stretch.fromSeq, stretch.endSeq)].filter(({ event }) => fits(event, about));
+		const named = events.filter(({ event }) => servers.includes(serverName(subjectOf(event, about))));
+		const facts = (named.length > 0 || [
+			"election",
+			"win",
+			"timeout"
+		].includes(about) ? named : events).slice(0, MOST_CANDIDATES).flatMap((event) => ruleOfEvent(run, event) ?? []);
+		const votes = facts.filter((fact) => fact.kind === "vote-refused");
+		if (votes.length === 0) return facts.at(about === "win" ? -1 : 0) ?? null;
+		return votes.findLast(({ because }) => because.type === "LogBehind") ?? votes.findLast(hasVotedForItself) ?? votes.findLast(isLeadersRefusal) ?? votes.at(-1) ?? null;
+	}
+	// www/diagrams/trace-queries/rules/topics.ts
+	init_phrase();
+	/** Some clauses fit several subjects, and the trace decides among them. */
+	function subjectsOfKind(kind) {
+		switch (kind) {
+			case "StaleTerm": return [kind, "append-refused"];
+			case "refused": return ["election", "append-refused"];
+			case "gives-up": return ["lost-forward", "waiting-read"];
+			case "unanswered": return [
+				"lost-forward",
+				"open-entry",
+				"waiting-read"
+			];
+			default: return [kind];
+		}
+	}
+	/** In the order in which these clauses of a step's result mention them. */
+	function topicsOf(clauses) {
+		const topics = [];
+		for (const phrase of clauses) {
+			if (typeof phrase === "string") continue;
+			if ("type" in phrase) {
+				topics.push(...topicsOf([phrase.words]));
+				continue;
+			}
+			const [, parts, kind] = phrase;
+			const values = valuesOf(phrase);
+			const servers = values.flatMap((value) => value.type === "server" ? value.words : []);
+			const entries = values.find((value) => "first" in value);
+			const client = values.find((value) => value.type === "client")?.words;
+			const write = values.find((value) => value.type === "command")?.words;
+			for (const about of kind ? subjectsOfKind(kind) : []) topics.push({
+				about,
+				servers,
+				entries,
+				client,
+				write
+			});
+			topics.push(...topicsOf(parts));
+		}
+		return topics;
+	}
+	// www/diagrams/trace-queries/rule-at.ts
+	init_caption();
+	init_results();
+	/** The rule behind the sentence that is shown at a time. The run must be known that far, but the playhead can be anywhere. */
+	function ruleAt(session, said, atUs = session.atUs()) {
+		if (!runsBuiltInRaft(session) || said.kind === "running" || said.kind === "waiting") return null;
+		if (isResult(said) || said.kind === "caption") {
+			const toUs = said.atUs ?? atUs;
+			const fact = ruleBetween(session, startOfMove(session, toUs), toUs, said);
+			return fact && {
+				fact,
+				pointer: null
+			};
+		}
+		let ordinary = null;
+		for (const pointer of pointersOf(new RuleEvidence(session), said, atUs)) {
+			const fact = ruleOfPointer(session, pointer);
+			if (fact?.kind === "committed") ordinary ??= {
+				fact,
+				pointer
+			};
+			else if (fact) return {
+				fact,
+				pointer
+			};
+		}
+		return ordinary;
+	}
+	function ruleOfPointer(session, pointer) {
+		const { about, atUs, server, entry, op } = pointer;
+		return ruleAbout(session, atUs, atUs, [{
+			about,
+			servers: server ? [server] : [],
+			...entry !== void 0 && { entries: {
+				first: entry,
+				last: entry
+			} },
+			...op !== void 0 && { op }
+		}]);
+	}
+	/**
+	* The rule behind a panel of a story, or behind a move: the steps that end after `fromUs` and until `toUs`.
+	* If the panel's caption was made from their results, its rule is one that the caption mentions.
+	*/
+	function ruleBetween(session, fromUs, toUs, { phrases } = {}) {
+		const results = session.scenario().steps.flatMap(({ result }) => isReported(result) && fromUs < result.toUs && result.toUs <= toUs ? result : []);
+		const [first, last] = [results[0], results.at(-1)];
+		if (!first || !last) return null;
+		const ruleOf = (clauses) => ruleAbout(session, first.fromUs, toUs, topicsOf(clauses));
+		if (phrases && !phrases.isNarrated) return ruleOf([...phrases.clauses, ...phrases.asides]);
+		const fact = ruleOf(results.toReversed().flatMap((result) => result.phrases.flat()));
+		return fact && isRoutine(fact) ? ruleOf(last.phrases.flat()) : fact;
+	}
+	/** The rule behind what happened from one time through another, for a sentence with these topics. */
+	function ruleAbout(session, fromUs, toUs, topics) {
+		if (topics.length === 0 || !runsBuiltInRaft(session)) return null;
+		const run = new RuleEvidence(session);
+		return ruleOfTopics(run, run.stretch(fromUs, toUs), topics);
+	}
+	function runsBuiltInRaft(session) {
+		const { protocol, program } = session.scenario();
+		return protocol === "raft" && program === null;
+	}
+	/** When the steps that lead to this time began: after the previous caption, or with the move that they belong to. */
+	function startOfMove(session, atUs) {
+		let [startUs, markUs, endUs] = [
+			-1,
+			-1,
+			-1
+		];
+		for (const { kind, result } of session.scenario().steps) {
+			if (kind === "caption" || kind === "move" || kind === "fork") markUs = endUs;
+			if (!isReported(result)) continue;
+			if (result.toUs > atUs) break;
+			[startUs, endUs] = [markUs, result.toUs];
+		}
+		return startUs;
+	}
+	// www/run/explain/failover.ts
 	/** `null` unless a new leader has taken over, and has no write of its own yet. The reasons hold only in a run that `isSound`. */
 	function failoverOutcome(frame, session) {
 		const [leader, rival] = leadersOf$1(frame);
@@ -39757,73 +41212,11 @@ ${[...lines, ...below].join("\n")}
 			is: "present"
 		});
 	}));
-	// www/generated/faults.ts
-	var DISK_REPLACEMENTS;
-	var init_faults = __esmMin((() => {
-		/** The faults after which a server lacks data that it had synced. */
-		DISK_REPLACEMENTS = ["wipe", "restore-backup"];
-	}));
-	// www/explain/rule-history.ts
-	function breachesOf(scenario) {
-		let breaches = known$1.get(scenario);
-		if (!breaches) {
-			const settings = timedSettings(scenario);
-			const switches = settings.flatMap(({ atUs, setting }) => switchOf(setting).map((one) => ({
-				atUs,
-				...one
-			})));
-			breaches = {
-				switches,
-				isSound: !settings.some(({ setting }) => setting.name === "disk" && setting.value === "lies") && !switches.some(({ isOff }) => isOff) && !hasCommand(scenario, losesData)
-			};
-			known$1.set(scenario, breaches);
-		}
-		return breaches;
-	}
-	/** The rules that were off when an event happened. At equal times, commands come first. */
-	function rulesOffAt(event, lookup) {
-		const { switches } = breachesOf(lookup.scenario());
-		if (switches.length === 0) return ALL_ON;
-		const off = /* @__PURE__ */ new Set();
-		for (const { atUs, rule, isOff } of switches) {
-			if (atUs > event.atUs) break;
-			if (isOff) off.add(rule);
-			else off.delete(rule);
-		}
-		return off;
-	}
-	var ALL_ON, known$1, losesData, isSound;
-	var init_rule_history = __esmMin((() => {
-		init_scenario();
-		init_faults();
-		init_rules_off();
-		ALL_ON = /* @__PURE__ */ new Set();
-		known$1 = /* @__PURE__ */ new WeakMap();
-		losesData = (command) => command.type === "recover" || command.type === "fault" && DISK_REPLACEMENTS.includes(command.fault);
-		/**
-		* Whether Raft keeps its promises in the whole run: no rule is ever switched off, servers rely only on synced data, no disk is wiped, and
-		* no majority is given up.
-		*/
-		isSound = (lookup) => breachesOf(lookup.scenario()).isSound;
-	}));
-	// www/explain/answer-slugs.ts
-	var REFUSAL_ANSWERS;
-	var init_answer_slugs = __esmMin((() => {
-		REFUSAL_ANSWERS = {
-			StaleTerm: "terms",
-			AlreadyVoted: "one-vote",
-			LogBehind: "up-to-date-vote",
-			HearsLeader: "leader-stickiness",
-			NoVote: "learners-vote",
-			LogTooShort: "log-check",
-			TermMismatch: "log-check"
-		};
-	}));
-	// www/explain/refusals.ts
+	// www/run/explain/refusals.ts
 	/** Why servers in this term refuse to vote for a candidate; `null` if that is not worth a step of a story. */
 	function briefRefusal(because, off, candidate, term) {
 		switch (because.type) {
-			case "AlreadyVoted": return brief("voted", phraseOf("it has already voted in term #", termOf(term)), phraseOf("they have already voted in term #", termOf(term)));
+			case "AlreadyVoted": return brief("voted", phraseOf("it has already voted in term #", termOf$1(term)), phraseOf("they have already voted in term #", termOf$1(term)));
 			case "LogBehind": return hasLaterTerm(because, off) ? brief("laterTerm", phraseOf("its own log ends in a later term"), phraseOf("their logs end in a later term")) : brief("longer", phraseOf("#’s log lacks entries that it has", named$5(candidate)), phraseOf("#’s log lacks entries that they have", named$5(candidate)));
 			case "HearsLeader": return because.leader === null ? brief("mayHear", phraseOf("there may still be a leader")) : brief("hears", phraseOf("it believes the leader is alive"), phraseOf("they believe the leader is alive"));
 			case "StaleTerm":
@@ -39841,7 +41234,7 @@ ${[...lines, ...below].join("\n")}
 	/** Why a server refuses a leader's message, as a clause. */
 	function appendRefusal(because, refusers = []) {
 		switch (because.type) {
-			case "StaleTerm": return phraseOf("it is from term #", termOf(because.theirs));
+			case "StaleTerm": return phraseOf("it is from term #", termOf$1(because.theirs));
 			case "LogTooShort": return phraseOf(verb(refusers, "it lacks #", "they lack #"), entriesOf$3(because.prevLogIndex));
 			case "TermMismatch": return phraseOf(verb(refusers, "its # is different", "their # is different"), entriesOf$3(because.prevLogIndex));
 		}
@@ -39859,7 +41252,7 @@ ${[...lines, ...below].join("\n")}
 			ofSeveral
 		});
 	}));
-	// www/explain/steps/defeats.ts
+	// www/run/explain/steps/defeats.ts
 	function refusalReason({ answers, refusers }) {
 		const reasons = new Set([...refusers].map((name) => answers.get(name)));
 		if (reasons.has("LogBehind")) {
@@ -39945,7 +41338,7 @@ ${[...lines, ...below].join("\n")}
 				const told = this.#narration.steps.findLast(({ kind, names }) => kind === "lost" && names.includes(name));
 				if (told && told.atUs >= (campaign.lostUs ?? 1e400)) return;
 				const winner = serverName(message.from);
-				if (term > campaign.term) this.#tell(traceEvent, name, campaign, () => phraseOf("term # has already begun", termOf(term)));
+				if (term > campaign.term) this.#tell(traceEvent, name, campaign, () => phraseOf("term # has already begun", termOf$1(term)));
 				else this.#tell(traceEvent, name, campaign, () => phraseOf("# got enough votes first", named$5(winner)), winner);
 			}
 			#tell(traceEvent, name, { term }, reason, ...others) {
@@ -39964,8 +41357,8 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}));
-	// www/explain/steps/elections.ts
-	var MOST_FAILURES, TOO_SHORT, Elections, isAboutVotes;
+	// www/run/explain/steps/elections.ts
+	var MOST_FAILURES, TOO_SHORT, splitVote, Elections, isAboutVotes;
 	var init_elections = __esmMin((() => {
 		init_answer_slugs();
 		init_caption();
@@ -39982,6 +41375,12 @@ ${[...lines, ...below].join("\n")}
 		/** How many failed elections in a row are told. */
 		MOST_FAILURES = 2;
 		TOO_SHORT = phraseOf("the timeout is shorter than the heartbeat");
+		/** Marks a clause that tells an election without a winner, so that its rule can be found. */
+		splitVote = (clause) => typeof clause === "string" || "type" in clause ? clause : [
+			clause[0],
+			clause[1],
+			"split-vote"
+		];
 		Elections = class {
 			#narration;
 			#defeats;
@@ -40048,7 +41447,7 @@ ${[...lines, ...below].join("\n")}
 					const { cluster } = this.#narration;
 					if (cluster.previous?.role !== "leader") return;
 					if (!cluster.count([name], name).some(({ counted }) => counted.length > 0) && cluster.previous.term === term) this.#left(traceEvent, id);
-					else stepsDown(phraseOf("# learns of term # and steps down", named$5(name), termOf(term)), hasRole([name], "follower", term), "leader-steps-down");
+					else stepsDown(phraseOf("# learns of term # and steps down", named$5(name), termOf$1(term)), hasRole([name], "follower", term), "leader-steps-down");
 				} else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
 				else if (note.role === "candidate") this.#stood(traceEvent, server);
 				else this.#narration.tell(traceEvent, "timeout", [name], (names) => ({
@@ -40105,7 +41504,7 @@ ${[...lines, ...below].join("\n")}
 					this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
 					narration.isRestless = (isRepeated || narration.script.isOpen && narration.hadLeader) && timing?.doLeadersLast === false;
 					if (narration.isRestless) this.#election = null;
-					const clause = phraseOf(narration.isRestless ? "there is no stable leader" : "one election after another fails");
+					const clause = narration.isRestless ? phraseOf("there is no stable leader") : splitVote(phraseOf("one election after another fails"));
 					if (narration.isRestless || this.#failures === MOST_FAILURES) narration.tell(traceEvent, "stalemate", [], () => narrated(clause, whyDeposed ?? timing?.cause ?? null));
 				}
 				if (this.#isOldNews) return;
@@ -40114,11 +41513,11 @@ ${[...lines, ...below].join("\n")}
 				const why = this.#whyCandidate(traceEvent, isTooShort);
 				const failed = this.#election?.term === term ? this.#election.failed : null;
 				const words = (names) => {
-					const [who, now] = [namesOf$1(names), termOf(term)];
-					if (names.length > 1 && failed !== null) return narrated(phraseOf("nobody has won term #, so # become candidates together", termOf(failed), who));
+					const [who, now] = [namesOf$1(names), termOf$1(term)];
+					if (names.length > 1 && failed !== null) return narrated(splitVote(phraseOf("nobody has won term #, so # become candidates together", termOf$1(failed), who)));
 					if (names.length > 1) return narrated(phraseOf("# become candidates at the same time", who), isTooShort ? TOO_SHORT : null);
-					if (wasUndecided) return sentence(names, phraseOf("# got too few votes in time, so it tries again in term #", who, now));
-					if (isOpen && isNext) return narrated(phraseOf("nobody has won term #, so # starts an election in term #", termOf(term - 1), who, now));
+					if (wasUndecided) return sentence(names, splitVote(phraseOf("# got too few votes in time, so it tries again in term #", who, now)));
+					if (isOpen && isNext) return narrated(splitVote(phraseOf("nobody has won term #, so # starts an election in term #", termOf$1(term - 1), who, now)));
 					if (isOpen && term === last.term) return sentence(names, phraseOf("# is a candidate in term # too", who, now));
 					if (this.#narration.hadLeader) return narrated(phraseOf("#: # starts an election in term #", why, who, now));
 					return sentence(names, phraseOf("# times out first and becomes a candidate in term #", who, now));
@@ -40202,7 +41601,7 @@ ${[...lines, ...below].join("\n")}
 				if (packet?.type !== "Raft" || packet.message.body.type !== "RequestVoteReply") return;
 				const { from, term, body } = packet.message;
 				if (!body.granted) return;
-				const said = sentence([name], phraseOf("# ignores #’s vote, because it is for term #", named$5(name), named$5(serverName(from)), termOf(term)));
+				const said = sentence([name], phraseOf("# ignores #’s vote, because it is for term #", named$5(name), named$5(serverName(from)), termOf$1(term)));
 				const claims = [mentions$1(name, serverName(from))];
 				this.#narration.tell(traceEvent, "refused", [name], () => ({
 					...said,
@@ -40219,7 +41618,7 @@ ${[...lines, ...below].join("\n")}
 				let aside = old.length > 0 ? stillLeading(old) : null;
 				if (!isMajority$1(sets)) aside = phraseOf("no majority: a rule is off");
 				this.#narration.tell(traceEvent, "elected", [name], () => ({
-					...sentence([name], phraseOf("# wins term # with #|narrated", named$5(name), termOf(term), shareOf(sets, "votes")), aside),
+					...sentence([name], phraseOf("# wins term # with #|narrated", named$5(name), termOf$1(term), shareOf(sets, "votes")), aside),
 					claims: [
 						...hasRole([name], "leader", term),
 						{
@@ -40235,7 +41634,7 @@ ${[...lines, ...below].join("\n")}
 		};
 		isAboutVotes = ({ type }) => type === "RequestVote" || type === "RequestVoteReply";
 	}));
-	// www/explain/message-names.ts
+	// www/run/explain/message-names.ts
 	/** The name of a message, such as `S1’s heartbeat`, and its receiver. */
 	function messageNoun(packet, lookup, purpose) {
 		const { from, noun, to } = messageParts(packet, lookup, purpose);
@@ -40277,8 +41676,8 @@ ${[...lines, ...below].join("\n")}
 	}
 	function raftNoun({ term, body }, purpose) {
 		switch (body.type) {
-			case "RequestVote": return phraseOf("RequestVote for term #", termOf(term));
-			case "RequestVoteReply": return phraseOf(body.granted ? "vote in term #" : "refusal to vote in term #", termOf(term));
+			case "RequestVote": return phraseOf("RequestVote for term #", termOf$1(term));
+			case "RequestVoteReply": return phraseOf(body.granted ? "vote in term #" : "refusal to vote in term #", termOf$1(term));
 			case "AppendEntries":
 				if (purpose === "heartbeat" || purpose === "readRound") return phraseOf("heartbeat");
 				if (purpose === "commit") return phraseOf("AppendEntries with commit index #", body.leaderCommit);
@@ -40286,7 +41685,7 @@ ${[...lines, ...below].join("\n")}
 			case "AppendEntriesReply":
 				if (body.success) return phraseOf("acknowledgement through #", entriesOf$3(body.index));
 				return body.index > 0 ? phraseOf("refusal of AppendEntries at #", entriesOf$3(body.index)) : phraseOf("refusal of AppendEntries");
-			case "PreVote": return phraseOf("PreVote for term #", termOf(term + 1));
+			case "PreVote": return phraseOf("PreVote for term #", termOf$1(term + 1));
 			case "PreVoteReply": return phraseOf(body.granted ? "pre-vote|reply" : "refusal of a pre-vote");
 			case "TimeoutNow": return phraseOf("TimeoutNow message");
 			case "InstallSnapshot": return phraseOf("snapshot through #", entriesOf$3(body.snapshot.lastIndex));
@@ -40303,7 +41702,7 @@ ${[...lines, ...below].join("\n")}
 		init_two_phase_messages();
 		init_wording();
 	}));
-	// www/explain/interventions.ts
+	// www/run/explain/interventions.ts
 	/** `isFreeze`: the event belongs to a machine that stands still. */
 	function interventionClause(event, isFreeze = false) {
 		switch (event.type) {
@@ -40404,7 +41803,7 @@ ${[...lines, ...below].join("\n")}
 			TransferAborted: translatable("# cancels the transfer of its leadership to #")
 		};
 	}));
-	// www/explain/steps/settings.ts
+	// www/run/explain/steps/settings.ts
 	/** The new time or range of a setting for all servers and links, in words. */
 	function timeOf(name, settings) {
 		const value = settings.find((one) => one.name === name && !one.scope)?.value;
@@ -40485,7 +41884,7 @@ ${[...lines, ...below].join("\n")}
 			say = (words) => sayChanges(words.flatMap((one) => this.#byWords.get(one) ?? []), words);
 		};
 	}));
-	// www/explain/steps/incidents.ts
+	// www/run/explain/steps/incidents.ts
 	/** The servers of each group, the fewest first. None if all servers are together. */
 	function sidesOf(groups) {
 		const sides = groups.map((group) => group.filter(isServer)).filter((side) => side.length > 0);
@@ -40798,7 +42197,7 @@ ${[...lines, ...below].join("\n")}
 			return narrated(type === "LinkCut" ? phraseOf(verb(links, "the link from # is cut", "the links from # are cut"), all) : phraseOf(verb(links, "the link from # works again", "the links from # work again"), all));
 		};
 	}));
-	// www/explain/steps/mishaps.ts
+	// www/run/explain/steps/mishaps.ts
 	function mishapSentence(mishap, names, asides) {
 		const [name = ""] = names;
 		const [ofOne, ofSeveral] = MISHAPS[mishap];
@@ -40955,7 +42354,7 @@ ${[...lines, ...below].join("\n")}
 		};
 		restarts = (id) => (event) => event.type === "Restarted" && event.server === id;
 	}));
-	// www/explain/commit-reasons.ts
+	// www/run/explain/commit-reasons.ts
 	function committedClause(reason, leader, entries, onDisk) {
 		const all = listOf$1(entries);
 		switch (reason) {
@@ -40970,7 +42369,7 @@ ${[...lines, ...below].join("\n")}
 		init_phrases();
 		init_wording();
 	}));
-	// www/explain/steps/own-disk.ts
+	// www/run/explain/steps/own-disk.ts
 	/** Whether the leader's disk is what keeps it from committing an entry that these servers have on disk. */
 	function waitsForOwnDisk({ cluster, script }, { leader, isUnsent }, onDisk, atUs) {
 		const name = serverName(leader);
@@ -40992,7 +42391,7 @@ ${[...lines, ...below].join("\n")}
 			}
 		});
 	}));
-	// www/explain/steps/request-words.ts
+	// www/run/explain/steps/request-words.ts
 	/** What an operation does, after "to": `write x=1`. */
 	function wish(operation) {
 		if (operation.words) return phraseOf(isRead(operation) ? "run #|request" : "write #", labelOf(operation));
@@ -41025,7 +42424,7 @@ ${[...lines, ...below].join("\n")}
 			Unknown: translatable("# stops waiting for # answers. It cannot know what will be written")
 		};
 	}));
-	// www/explain/steps/operations.ts
+	// www/run/explain/steps/operations.ts
 	function sendsEntries(event) {
 		const body = event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message.body : null;
 		return body?.type === "AppendEntries" && body.entries.length > 0;
@@ -41513,7 +42912,7 @@ ${[...lines, ...below].join("\n")}
 			is: "waiting"
 		});
 	}));
-	// www/explain/steps/transactions.ts
+	// www/run/explain/steps/transactions.ts
 	function whyAborted(because) {
 		if (because.type === "VotedNo") return phraseOf("# has voted no", named$5(serverName(because.by)));
 		return phraseOf(because.type === "TimeIsUp" ? "some votes are missing" : "its disk has no decision");
@@ -41584,7 +42983,7 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}));
-	// www/explain/steps.ts
+	// www/run/explain/steps.ts
 	var Narrator;
 	var init_steps = __esmMin((() => {
 		init_failover();
@@ -41612,11 +43011,765 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}));
-	// www/trace-queries/past.ts
-	init_steps();
-	init_transmission();
+	// www/stage/state/move-narration.ts
+	function withMoves(automatic, scenario, atUs) {
+		const { fork, endUs } = scenario;
+		if (!fork) return automatic;
+		const own = arranged.get(automatic.pace) ?? arrange(automatic, scenario, fork);
+		arranged.set(automatic.pace, own);
+		const steps = [...automatic.steps.filter((step) => step.atUs < fork.atUs), ...own.steps];
+		const at = steps.findLastIndex((step) => step.atUs <= atUs);
+		return {
+			...automatic,
+			steps,
+			at: Math.max(0, at),
+			pace: own.pace,
+			restUs: endUs,
+			isPaceFixed: true
+		};
+	}
+	function arrange(automatic, scenario, fork) {
+		const sentences = sentencesOf(scenario, fork);
+		const steps = [];
+		const pace = automatic.pace.filter(({ fromUs }) => fromUs < fork.atUs);
+		let read = 0;
+		for (const [i, told] of sentences.entries()) {
+			while ((automatic.steps[read + 1]?.atUs ?? 1e400) <= told.atUs) read += 1;
+			const untilUs = sentences[i + 1]?.atUs ?? told.atUs;
+			const step = {
+				...told,
+				seq: automatic.steps[read]?.seq ?? 0,
+				untilUs,
+				claims: [],
+				isSteered: true
+			};
+			steps.push(step);
+			pace.push(...paceOfStep(step, automatic.flights ?? []));
+		}
+		return {
+			steps,
+			pace
+		};
+	}
+	function sentencesOf(scenario, fork) {
+		const sentences = [{
+			...AT_FORK,
+			kind: "outcome",
+			atUs: fork.atUs
+		}];
+		for (const { atUs, typed } of movesOf(scenario).moves) {
+			const last = typed?.steps.findLast(({ result }) => isReported(result));
+			if (!typed || !last?.result) continue;
+			const move = statedMove(typed);
+			let label = resultCaption({
+				clauses: move ? [clauseOf$2(move)] : [],
+				asides: []
+			});
+			if (typed.caption) label = resultCaption({
+				clauses: [captionClause(typed.caption)],
+				asides: []
+			});
+			if (atUs < last.result.toUs) sentences.push({
+				...label,
+				kind: "running",
+				atUs
+			});
+			sentences.push(resultSentence(last.text, last.result));
+		}
+		return sentences;
+	}
+	function paceOfStep(step, flights) {
+		const { atUs, untilUs, kind } = step;
+		const lengthUs = untilUs - atUs;
+		if (lengthUs === 0) return [{
+			fromUs: atUs,
+			speed: 1
+		}];
+		if (kind !== "running") return [{
+			fromUs: atUs,
+			speed: lengthUs / 1e6 / MOVE_S.result
+		}];
+		const parts = partsOf$2(step, flights.filter(({ sentUs, arrivesUs }) => sentUs < untilUs && arrivesUs > atUs)).map(({ fromUs, us, speed }) => ({
+			fromUs,
+			us,
+			seconds: speed === null ? us / lengthUs * MOVE_S.idle : us / 1e6 / speed * MOVE_S.crossing
+		}));
+		const haste = Math.max(1, parts.reduce((sum, { seconds }) => sum + seconds, 0) / MOVE_S.longest);
+		return parts.map(({ fromUs, us, seconds }) => ({
+			fromUs,
+			speed: us / 1e6 / seconds * haste
+		}));
+	}
+	var MOVE_S, AT_FORK, arranged;
+	var init_move_narration = __esmMin((() => {
+		init_caption();
+		init_results();
+		init_run_moves();
+		init_stated_move();
+		init_kinds();
+		init_pace();
+		/** In seconds: how long a message takes to cross, all the time without messages, a whole move, and a result that another move follows. */
+		MOVE_S = {
+			crossing: .4,
+			idle: .8,
+			longest: 2,
+			result: 1.2
+		};
+		AT_FORK = resultCaption({
+			clauses: [["time waits for your move", []]],
+			asides: [["no election timer fires until you let it run", []]]
+		});
+		/** By the pace of the automatic narration, which is a new array whenever more of the run has been read. */
+		arranged = /* @__PURE__ */ new WeakMap();
+	}));
+	// www/diagrams/trace-queries/stop-messages.ts
+	/** The elections that a step tells. A caption replaces the steps just before it. */
+	function campaignsOf(step, session) {
+		if (step.kind !== "elected" && step.kind !== "caption") return [];
+		const first = Math.max(0, step.seq + 1 - NEAR_EVENTS$1);
+		const campaigns = /* @__PURE__ */ new Map();
+		for (const { event, seq, atUs } of session.events(first, step.seq + 1 - first)) {
+			if (step.atUs - atUs > 5e3 || event.type !== "Noted" || event.note.type !== "Became") continue;
+			const { role } = event.note;
+			if (role === "candidate" || role === "leader") campaigns.set(event.server, {
+				name: serverName(event.server),
+				hasWon: role === "leader",
+				seq,
+				atUs
+			});
+		}
+		return [...campaigns.values()];
+	}
+	/** Whether a step tells that a follower refuses an AppendEntries. */
+	function refusesAppend({ kind, seq }, session) {
+		const event = kind === "incident" ? session.events(seq, 1)[0]?.event : void 0;
+		return event?.type === "Noted" && event.note.type === "AppendRefused";
+	}
+	var NEAR_EVENTS$1;
+	var init_stop_messages = __esmMin((() => {
+		init_format();
+		init_narration();
+		init_transmission();
+		init_rounds();
+		/** A caption's election is this close to it, among nine servers. */
+		NEAR_EVENTS$1 = 200;
+	}));
+	// www/stage/state/stops/merge.ts
+	function weightOf(step, session) {
+		const { kind, claims, way } = step;
+		return claims.some(({ type }) => type === "removed" || type === "process" || type === "apart") || way !== void 0 || refusesAppend(step, session) ? "essential" : WEIGHTS[kind];
+	}
+	/** `all` are the steps of one move, which is made at `moveUs`. */
+	function worthStopping(all, moveUs, session) {
+		const steps = withoutEndlessElections(all);
+		const weighing = (weight) => steps.filter((step) => weightOf(step, session) === weight);
+		const kept = /* @__PURE__ */ new Set([...steps.filter(({ atUs }) => atUs === moveUs), ...weighing("essential")]);
+		for (const step of [...weighing("cause"), ...weighing("detail")]) {
+			const isRepetition = [...kept].some(({ kind }) => kind === step.kind && kind !== "incident");
+			if (kept.size < USUAL_STOPS && !isRepetition) kept.add(step);
+		}
+		for (const step of campaignsAround(steps, kept)) kept.add(step);
+		return steps.filter((step) => kept.has(step) && WEIGHTS[step.kind] !== "none");
+	}
+	/** A stop in the middle of an election needs the rest of it: "S3 starts an election in term 2" cannot be followed by "S4 wins term 3". */
+	function campaignsAround(steps, kept) {
+		const needed = [];
+		let campaigns = [];
+		for (const step of steps) {
+			if (CAMPAIGNING.includes(step.kind)) campaigns.push(step);
+			if (step.kind === "elected" && campaigns.some((one) => kept.has(one))) needed.push(...campaigns);
+			if (step.kind === "elected" || step.kind === "caption") campaigns = [];
+		}
+		return needed;
+	}
+	/** If the narration says again and again that elections fail, the leaders in between are no news. */
+	function withoutEndlessElections(steps) {
+		const failures = steps.filter(({ kind }) => kind === "stalemate");
+		const [first, , ...later] = failures.filter(({ text }) => text === failures.at(-1)?.text);
+		const last = later.at(-1);
+		if (!first || !last) return steps;
+		return steps.filter(({ atUs, kind }) => atUs <= first.atUs || atUs >= last.atUs || NEWS.includes(kind));
+	}
+	var USUAL_STOPS, WEIGHTS, CAMPAIGNING, NEWS;
+	var init_merge = __esmMin((() => {
+		init_stop_messages();
+		/** A move has more stops than this only if more of its steps are essential. */
+		USUAL_STOPS = 3;
+		WEIGHTS = {
+			start: "essential",
+			opening: "essential",
+			caption: "essential",
+			result: "essential",
+			stopped: "essential",
+			elected: "essential",
+			steppedDown: "essential",
+			stalemate: "essential",
+			committed: "essential",
+			violation: "essential",
+			violating: "essential",
+			refused: "essential",
+			timeout: "cause",
+			lost: "cause",
+			written: "cause",
+			gaveUp: "cause",
+			learned: "cause",
+			incident: "detail",
+			requested: "detail",
+			readRequested: "detail",
+			answered: "detail",
+			appended: "detail",
+			votesRequested: "detail",
+			votesGranted: "detail",
+			heartbeats: "none",
+			running: "none",
+			waiting: "none",
+			outcome: "none"
+		};
+		CAMPAIGNING = [
+			"timeout",
+			"refused",
+			"lost"
+		];
+		/** These are still stops while one election follows another. */
+		NEWS = [
+			"caption",
+			"committed",
+			"violation",
+			"violating"
+		];
+	}));
+	// www/stage/state/stops/settle.ts
+	/**
+	* The stop of a step. It stays at the step's own time if it would have to wait until `limitUs`. A refused vote then has no stop, because
+	* its "no" could not be drawn.
+	*/
+	function settled(step, limitUs, session) {
+		const winner = campaignsOf(step, session).findLast(({ hasWon }) => hasWon)?.name;
+		const awaited = winner ? [followedUs(winner, step, session)] : awaitedTimes(step, session);
+		const atUs = Math.max(step.atUs, ...awaited);
+		if (atUs < Math.min(limitUs, step.expiresUs ?? 1e400)) return {
+			atUs,
+			told: step
+		};
+		if (step.kind === "refused" && atUs > step.atUs) return null;
+		if (step.kind !== "elected") return {
+			atUs: step.atUs,
+			told: step
+		};
+		return {
+			atUs: step.atUs,
+			told: withNewAside(step, [NOT_FOLLOWED, ...asidesOf(step)])
+		};
+	}
+	function followedUs(winner, { seq }, session) {
+		const leaderAt = (atUs) => session.timelineLanes(atUs, atUs, false).terms.at(-1)?.leader;
+		return [...new Set(session.events(seq, NEAR_EVENTS).map(({ atUs }) => atUs))].find((atUs) => leaderAt(atUs) === winner) ?? 1e400;
+	}
+	function awaitedTimes(step, session) {
+		const { kind, text, claims } = step;
+		if (kind === "caption" && COUNTS_VOTES.test(text)) return eventsUntil(step, session).flatMap(({ event }) => event.type === "Sent" && grantsVote(event) ? event.arrivesUs : []);
+		if (refusesAppend(step, session)) return refusalsOf(step, session).map(({ arrivesUs }) => arrivesUs);
+		if (kind === "refused" || kind === "steppedDown" && step.aside !== null) {
+			const sentTimes = refusalsOf(step, session).map(({ sentUs }) => sentUs);
+			if (sentTimes.length > 0) return sentTimes;
+		}
+		if (kind === "caption") {
+			const candidacies = campaignsOf(step, session).flatMap((one) => syncTimes(one, session));
+			if (candidacies.length > 0) return candidacies;
+		}
+		return kind === "timeout" || claims.some(({ type }) => type === "removed") ? syncTimes(step, session) : [];
+	}
+	/** The replies in which the actors of a step refuse. A server that has learned of a new term stores that before it replies. */
+	function refusalsOf({ seq, atUs, actors = [], claims }, session) {
+		const named = subjectsOf(claims);
+		const unsent = {
+			sentUs: 1e400,
+			arrivesUs: 1e400
+		};
+		const replies = /* @__PURE__ */ new Map();
+		for (const { event, atUs: eventUs } of session.events(Math.max(0, seq - NEAR_EVENTS), 400)) {
+			if (eventUs < atUs - 5e3) continue;
+			if (event.type === "Noted" && eventUs <= atUs && actors.includes(serverName(event.server))) {
+				const asker = refusedIn(event.note);
+				if (asker !== null && (named.length === 1 || named.includes(serverName(asker)))) replies.set(`${event.server} ${asker}`, unsent);
+			}
+			if (event.type !== "Sent" || event.packet.type !== "Raft") continue;
+			const { from, to, body } = event.packet.message;
+			if (("granted" in body && !body.granted || "success" in body && !body.success) && replies.get(`${from} ${to}`) === unsent) replies.set(`${from} ${to}`, {
+				sentUs: eventUs,
+				arrivesUs: event.arrivesUs
+			});
+		}
+		return [...replies.values()];
+	}
+	function refusedIn(note) {
+		if (note.type === "VoteRefused") return note.candidate;
+		return note.type === "AppendRefused" ? note.leader : null;
+	}
+	/** When the disks have stored what was written in the instant of a step. */
+	function syncTimes({ seq, atUs }, session) {
+		const writers = /* @__PURE__ */ new Set();
+		const times = [];
+		for (const { event, atUs: eventUs } of session.events(seq, NEAR_EVENTS)) {
+			if (event.type === "Written" && eventUs === atUs) writers.add(event.server);
+			if (event.type === "Synced" && writers.delete(event.server)) times.push(eventUs);
+		}
+		return times;
+	}
+	function grantsVote({ packet }) {
+		const body = packet.type === "Raft" ? packet.message.body : null;
+		return body?.type === "RequestVoteReply" && body.granted;
+	}
+	var NEAR_EVENTS, COUNTS_VOTES, NOT_FOLLOWED, eventsUntil;
+	var init_settle = __esmMin((() => {
+		init_stop_messages();
+		init_claims();
+		init_format();
+		init_phrases();
+		init_narration();
+		init_wording();
+		/** What a step waits for is this close to it, among nine servers. */
+		NEAR_EVENTS = 200;
+		/** An author's caption has no claims, so only its words say that it counts votes. */
+		COUNTS_VOTES = /\b(has|have) (one|two|three|four|five|\d+) votes?\b/;
+		NOT_FOLLOWED = phraseOf("no majority follows it yet");
+		/** Up to and including the step's own event. */
+		eventsUntil = ({ seq }, session) => session.events(Math.max(0, seq + 1 - NEAR_EVENTS), Math.min(seq + 1, NEAR_EVENTS));
+	}));
+	// www/stage/state/stops/find.ts
+	/** The stops around the event `middleSeq`, which is near the playhead. */
+	function findStops(session, frame, scenario, { builtIn, omitsClients }, middleSeq = frame.seq) {
+		const { fork } = scenario;
+		const endUs = fork?.atUs ?? frame.scenarioEndUs;
+		const written = writtenSteps(builtIn ?? "", endUs ?? -1);
+		if (written) return {
+			stops: [...written.map(stopAt), {
+				atUs: scenario.endUs,
+				told: "outcome"
+			}],
+			isWhole: true,
+			endSeq: 0
+		};
+		const narrator = new Narrator(session, earlierFrame(session, frame, REACH_EVENTS, middleSeq), omitsClients);
+		const isRead = readAround(narrator, session, frame, endUs, middleSeq + REACH_EVENTS);
+		const isFromStart = narrator.start.seq === 0;
+		const steps = narrator.steps.slice(isFromStart ? 0 : 1).filter(({ atUs }) => atUs < (fork?.atUs ?? 1e400));
+		const stops = timedStops(steps, scenario, session, endUs ?? narrator.knownUs);
+		if (fork) stops.push(...typedStops(scenario));
+		else if (isRead && !hasSteps(scenario) && !endsWithCaption(steps, endUs)) stops.push({
+			atUs: endUs ?? calmedUs(narrator, frame),
+			told: "outcome"
+		});
+		return {
+			stops: inOrder$1(stops, startUsOf(scenario)),
+			isWhole: isFromStart && isRead,
+			endSeq: narrator.seq
+		};
+	}
+	/** Returns whether the narrator has reached the end. Without `endUs`, that is where nothing more happens. */
+	function readAround(narrator, session, frame, endUs, lastSeq) {
+		while (narrator.seq < lastSeq) {
+			const { knownUs, steps, commandedUs } = narrator;
+			const isRestless = endUs === null && (steps.at(-12)?.atUs ?? 0) > commandedUs;
+			const wantedUs = endUs ?? calmUs(narrator, frame);
+			if (isRestless || knownUs >= wantedUs && steps.length > 0) return true;
+			const toUs = Math.min(wantedUs, knownUs + SLICE.us);
+			narrator.readOn(Math.min(toUs, session.lookAhead(toUs, SLICE.budgetMs)), lastSeq - narrator.seq);
+			if (narrator.knownUs === knownUs) return true;
+		}
+		return false;
+	}
+	function timedStops(steps, scenario, session, endUs) {
+		const movesUs = movesOf(scenario).moves.flatMap(({ atUs, typed }) => typed ? [] : atUs);
+		const isVisitors = isMoveByMove(scenario) || scenario.script.at(-1)?.command.type !== "end";
+		const stops = [];
+		for (const [i, moveUs] of [0, ...movesUs].entries()) {
+			const nextUs = movesUs[i] ?? endUs + 1;
+			const kept = worthStopping(steps.filter(({ atUs }) => moveUs <= atUs && atUs < nextUs), moveUs, session);
+			const essential = kept.filter((step) => weightOf(step, session) === "essential");
+			for (const step of kept) {
+				const isLimit = (next) => next.atUs > step.atUs && !(step.kind !== "incident" && refusesAppend(next, session));
+				const stop = settled(step, essential.find(isLimit)?.atUs ?? nextUs, session);
+				if (!stop) continue;
+				if ((refusesAppend(step, session) ? stop.atUs : step.atUs) > (stops.at(-1)?.atUs ?? -1)) stops.push(stop);
+			}
+			if (isVisitors && i > 0 && kept.length === 0) stops.push({
+				atUs: moveUs,
+				told: null
+			});
+			if (isVisitors && i === 0 && movesUs.length > 0) stops.push({
+				atUs: (Math.ceil(nextUs / 1e3) - 1) * 1e3,
+				told: "outcome"
+			});
+		}
+		return stops;
+	}
+	/** The position from which the first typed move is made, and the result of each. */
+	function typedStops(scenario) {
+		const endsUs = movesOf(scenario).moves.flatMap(({ typed }) => typed?.endUs ?? []);
+		return [scenario.fork?.atUs ?? 0, ...endsUs].map((atUs) => ({
+			atUs,
+			told: null
+		}));
+	}
+	/** When the effects of the last step have spread. */
+	function calmedUs({ steps, commandedUs, changedUs }, frame) {
+		const toldUs = Math.max(steps.at(-1)?.atUs ?? 0, commandedUs);
+		return toldUs + Math.min(Math.max(changedUs - toldUs, longest(frame, "heartbeat")), SETTLING_US);
+	}
+	/** Leaves out the set-up of a scenario with steps, and each stop that is not before the next one. */
+	function inOrder$1(stops, startUs) {
+		const kept = [];
+		for (const stop of stops.toReversed()) if (stop.atUs > startUs && stop.atUs < (kept.at(-1)?.atUs ?? 1e400)) kept.push(stop);
+		return [stops.findLast(({ atUs }) => atUs === startUs) ?? {
+			atUs: startUs,
+			told: null
+		}, ...kept.reverse()];
+	}
+	var REACH_EVENTS, SLICE, SETTLING_US, stopAt, endsWithCaption;
+	var init_find = __esmMin((() => {
+		init_scenario();
+		init_stop_messages();
+		init_steps();
+		init_written_stories();
+		init_run_moves();
+		init_narration$1();
+		init_narration_builder();
+		init_merge();
+		init_settle();
+		/** Of a long run, this many events are read on each side of the playhead. Five idle servers take ten seconds for them. */
+		REACH_EVENTS = 6e3;
+		SLICE = {
+			us: 25e4,
+			budgetMs: 100
+		};
+		/** The last stop waits this long at most for the logs to become equal. */
+		SETTLING_US = 1e6;
+		stopAt = (step) => ({
+			atUs: step.atUs,
+			told: step
+		});
+		endsWithCaption = (steps, endUs) => steps.some(({ kind, atUs }) => kind === "caption" && atUs === endUs);
+	}));
+	// www/stage/state/stops/route.ts
+	function stopsAround({ session, frame, scenario, text, options }, mayBeFar = false) {
+		const key = `${options.builtIn ?? null} ${Boolean(options.omitsClients)} ${text}`;
+		const middleSeq = Math.round(frame.seq / GRID_EVENTS) * GRID_EVENTS;
+		const known = cache.get(session);
+		if (known?.key === key) {
+			const readsWholeRun = known.isWhole && middleSeq <= 12e3 && known.endSeq < middleSeq + 6e3;
+			if (known.middleSeq === middleSeq || readsWholeRun || mayBeFar) return known;
+		}
+		const found = {
+			...findStops(session, frame, scenario, options, middleSeq),
+			key,
+			middleSeq
+		};
+		cache.set(session, found);
+		return found;
+	}
+	function withRoute(narration, moment) {
+		const { frame, scenario } = moment;
+		const nowUs = positionUs(frame.atUs, scenario);
+		function fromUs() {
+			const { stops, isWhole } = stopsAround(moment);
+			const last = stops.at(-1);
+			return isWhole && last?.told === "outcome" ? Math.min(nowUs, last.atUs) : nowUs;
+		}
+		const route = {
+			isAtStop: moment.isResting && currentStop(moment) !== void 0,
+			toStop: (by) => towards(stopTimes(moment), by, fromUs()),
+			toMove: (by) => towards(moveTimes(stopTimes(moment), scenario), by, fromUs()),
+			all() {
+				const { stops, isWhole } = stopsAround(moment, true);
+				return isWhole ? stops.map(stepOf) : null;
+			}
+		};
+		return {
+			...narration,
+			route
+		};
+	}
+	/** At a stop, the sentence is that of the stop. */
+	function withStop(narration, moment) {
+		const here = currentStop(moment);
+		const { steps, at } = narration;
+		const shown = steps[at];
+		const isTold = here?.told === "outcome" ? shown?.kind === "outcome" : here?.told?.atUs === shown?.atUs;
+		if (!shown || !here?.told || isTold && (here.told === "outcome" || shown.kind === "caption")) return narration;
+		const step = here.told === "outcome" ? {
+			...stepOf(here),
+			...outcome$1(moment.frame)
+		} : here.told;
+		return {
+			...narration,
+			steps: steps.with(at, {
+				...step,
+				unnamed: shown.unnamed ?? []
+			})
+		};
+	}
+	function currentStop(moment) {
+		const nowUs = positionUs(moment.frame.atUs, moment.scenario);
+		return stopsAround(moment).stops.find(({ atUs }) => atUs === nowUs);
+	}
+	/** Nothing happens between the end of a typed move and the next one, so all of that time is one stop. */
+	function positionUs(atUs, scenario) {
+		const { fork } = scenario;
+		if (!fork || atUs < fork.atUs) return atUs;
+		const last = movesOf(scenario).moves.findLast((move) => move.typed && move.atUs <= atUs);
+		return Math.min(atUs, last?.typed?.endUs ?? fork.atUs);
+	}
+	function stepOf({ atUs, told }) {
+		return told === null || told === "outcome" ? outcomeAfter({ seq: 0 }, atUs, atUs) : {
+			...told,
+			atUs
+		};
+	}
+	/** Beyond the part of a long run that has been read, its moves stand in for its stops. */
+	function stopTimes(moment) {
+		const { stops, isWhole } = stopsAround(moment);
+		const times = stops.map(({ atUs }) => atUs);
+		if (isWhole) return times;
+		const movesUs = movesOf(moment.scenario).moves.map(({ atUs, typed }) => typed?.endUs ?? atUs);
+		return [
+			...times,
+			...movesUs,
+			moment.frame.scenarioEndUs ?? 0
+		].sort((a, b) => a - b);
+	}
+	/** The stop before the first move, the first stop of each move, and the last stop. A typed move has only its result. */
+	function moveTimes(stopsUs, scenario) {
+		const { moves } = movesOf(scenario);
+		const firstUs = moves[0]?.atUs ?? 0;
+		const times = [stopsUs.findLast((us) => us < firstUs), stopsUs.at(-1)];
+		for (const { atUs, typed } of moves) times.push(typed?.endUs ?? stopsUs.find((us) => us >= atUs));
+		return times.filter((us) => us !== void 0).sort((a, b) => a - b);
+	}
+	function towards(times, by, nowUs) {
+		const atUs = by > 0 ? times.find((us) => us > nowUs) : times.findLast((us) => us < nowUs);
+		if (atUs !== void 0) return {
+			type: "stepChosen",
+			atUs,
+			playing: false
+		};
+		return { type: by > 0 ? "lastStopPassed" : "paused" };
+	}
+	var cache, GRID_EVENTS;
+	var init_route = __esmMin((() => {
+		init_outcome();
+		init_run_moves();
+		init_narration$1();
+		init_find();
+		cache = /* @__PURE__ */ new WeakMap();
+		/** A long run is read around the nearest multiple of this many events. So the stops at a moment do not depend on the way to it. */
+		GRID_EVENTS = REACH_EVENTS / 2;
+	}));
+	// www/stage/state/stops/moment.ts
+	var moment_exports = /* @__PURE__ */ __exportAll({
+		lastUncaptionedStep: () => lastUncaptionedStep,
+		latestViolation: () => latestViolation,
+		pausedNarration: () => pausedNarration,
+		pausedSentence: () => pausedSentence,
+		withPausedSentence: () => withPausedSentence
+	});
+	/** The narration at the playhead. `builtIn` names a built-in scenario that is unchanged, because some have a narration of their own. */
+	function pausedNarration(session, builtIn, omitsClients = false) {
+		const text = session.text();
+		return knownNarrations(session, [
+			text,
+			session.atUs(),
+			session.seq(),
+			builtIn,
+			omitsClients
+		], () => {
+			const [frame, scenario] = [stageFrame(session, null), session.scenario()];
+			const options = {
+				builtIn,
+				omitsClients,
+				runsOn: true,
+				tellsFailover: true
+			};
+			const builder = new NarrationBuilder(() => Narrator);
+			let narration = builder.build(session, frame, text, options);
+			for (let reads = 1; narration.isReading && reads < MOST_READS; reads++) narration = builder.build(session, frame, text, options);
+			if (frame.atUs > (scenario.fork?.atUs ?? 1e400)) return withMoves(narration, scenario, frame.atUs);
+			return withStop(narration, {
+				session,
+				frame,
+				scenario,
+				text,
+				options,
+				isResting: true
+			});
+		});
+	}
+	/** If the playhead rests, replaces what `shown` has told so far. Only the playground's own stage gets the route from stop to stop. */
+	function withPausedSentence(shown, moment, layout, hasRoute) {
+		const { session, frame, scenario, options, isResting } = moment;
+		const narration = hasRoute ? withRoute(shown, moment) : shown;
+		const isWaiting = layout === "stage" && frame.atUs >= (scenario.fork?.atUs ?? 1e400);
+		if (!isResting || isWaiting) return narration;
+		const { steps, at } = pausedNarration(session, options.builtIn ?? null, options.omitsClients);
+		return {
+			...narration,
+			steps: [...steps.slice(0, at + 1), ...shown.steps.slice(shown.at + 1)],
+			at
+		};
+	}
+	/** The sentence at the playhead. `dismissed` is the violation that the reader has closed. */
+	function pausedSentence(session, ui, builtIn, dismissed) {
+		const frame = stageFrame(session, null);
+		const violation = latestViolation(session, frame);
+		return chooseSentence({
+			frame,
+			ui,
+			narration: pausedNarration(session, builtIn),
+			violation: violation?.seq === dismissed ? null : violation
+		});
+	}
+	/** What the narrator would have said last if the run had no captions. */
+	function lastUncaptionedStep(session) {
+		const frame = stageFrame(session, null);
+		const narrator = new Narrator(session, earlierFrame(session, frame));
+		narrator.tellsCaptions = false;
+		narrator.readOn(frame.atUs);
+		return narrator.steps.at(-1);
+	}
+	function latestViolation(session, frame) {
+		const violation = violationAt(frame);
+		if (violation === null) return null;
+		const context = session.violationContext(violation.seq);
+		const stale = staleAnswerIn(context, new TraceReader(session), session, frame);
+		return {
+			...violation,
+			events: context.events,
+			at: context.events.length - 1,
+			isSteppedThrough: false,
+			stale
+		};
+	}
+	var MOST_READS, knownNarrations;
+	var init_moment = __esmMin((() => {
+		init_trace_reader();
+		init_stale_answer();
+		init_steps();
+		init_violations();
+		init_frames();
+		init_move_narration();
+		init_narration_builder();
+		init_sentence();
+		init_route();
+		/** A busy run is read ahead only this many times, so that pausing stays quick. */
+		MOST_READS = 2;
+		knownNarrations = memo();
+	}));
+	// www/stage/state/stops/load.ts
+	init_lazy();
+	init_preload_helper();
+	var STOPS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_moment(), moment_exports)), void 0, {}.url));
+	// www/stage/state/moment-rule.ts
+	init_scenario();
+	init_phrase();
+	init_appearance();
+	init_caption();
+	init_outcome();
+	init_quorum();
+	init_say_lines();
+	init_formats();
+	init_frames();
+	init_sentence();
+	init_state();
+	/** `null` until `STOPS` has loaded. The run must be known until `atUs`. */
+	function toldAt$1(session, atUs, audience) {
+		const { ui, builtIn = null, dismissed = null } = audience;
+		const moments = STOPS.value;
+		if (!moments) return null;
+		return readAt(session, { atUs }, () => {
+			const said = moments.pausedSentence(session, ui, builtIn, dismissed);
+			const sentence = withAside(worded(said, stageFrame(session, null), ui));
+			if (said.kind !== "caption") return {
+				sentence,
+				rule: ruleAt(session, said, atUs)
+			};
+			return {
+				sentence,
+				rule: ruleOfCaption(session, said, {
+					afterUs: sayLines(session.scenario()).findLast((line) => line.atUs < (said.atUs ?? atUs))?.atUs ?? -1,
+					atUs
+				}, ui)
+			};
+		});
+	}
+	/**
+	* The rule behind an author's caption that is shown at `atUs`. It stands for what has happened since `afterUs`. While timers run, nothing says what it
+	* is about. Then it gets the rule of the last event, and only if it names a server or a write that this rule names too.
+	*/
+	function ruleOfCaption(session, caption, { afterUs, atUs }, ui) {
+		const scenario = session.scenario();
+		if (beginsWithSteps(scenario) || atUs > (scenario.fork?.atUs ?? 1e400)) return ruleAt(session, {
+			...caption,
+			kind: "caption"
+		}, atUs);
+		return readAt(session, { atUs }, () => {
+			const frame = stageFrame(session, null);
+			const step = STOPS.value?.lastUncaptionedStep(session);
+			const candidates = [step && step.atUs > afterUs ? ruleAt(session, step, atUs) : null, ruleAt(session, {
+				...outcome$1(frame),
+				kind: "outcome"
+			}, atUs)];
+			const leader = leaderOf(frame);
+			if (leader) {
+				const pointer = {
+					about: "open-entry",
+					atUs,
+					server: leader.id,
+					entry: leader.lastIndex
+				};
+				const fact = ruleOfPointer(session, pointer);
+				if (fact?.kind === "old-term") candidates.push({
+					fact,
+					pointer
+				});
+			}
+			return candidates.find((found) => found && sharesName(captionText(ui, caption), found.fact, ui)) ?? null;
+		});
+	}
+	function sharesName(text, fact, ui) {
+		const subjects = ["entry" in fact ? fact.entry.name : "", ruleBehind(fact).clause];
+		const words = new Set(text.split(/[\s,.:;’'()，。：、（）]+/));
+		return rendered(subjects, vocabularyOf(ui), true).some((run) => (run.value?.type === "server" || run.value?.type === "command") && words.has(run.text));
+	}
+	/** The value of the field `rule`. `null` says that the caption has no rule. */
+	var RULE_POINTER = {
+		expected: "“none”, or an event such as “commit 412.5ms entry 3”",
+		read(text) {
+			if (text.trim() === "none") return null;
+			const [, word, time = "", server, entry, op] = /^(\S+) (\S+)(?: (S\d{1,3}))?(?: entry (\d{1,9}))?(?: op (\d{1,9}))?$/.exec(text.trim()) ?? [];
+			const [about, atUs] = [POINTED_SUBJECTS.find((one) => one === word), TIME.read(time)];
+			if (!about || atUs === void 0) return void 0;
+			return {
+				about,
+				atUs,
+				...server && { server },
+				...entry && { entry: Number(entry) },
+				...op && { op: Number(op) }
+			};
+		},
+		write(pointer) {
+			if (pointer === null) return "none";
+			const { about, atUs, server, entry, op } = pointer;
+			const words = [about, TIME.write(atUs)];
+			if (server) words.push(server);
+			if (entry !== void 0) words.push(`entry ${entry}`);
+			if (op !== void 0) words.push(`op ${op}`);
+			return words.join(" ");
+		}
+	};
+	// www/diagrams/trace-queries/past.ts
 	init_format();
 	init_operation();
+	init_transmission();
 	var RunPast = class {
 		frame;
 		leaders;
@@ -41678,7 +43831,7 @@ ${[...lines, ...below].join("\n")}
 			});
 		}
 	};
-	// www/state/figure/brief-lines.ts
+	// www/features/figures/state/brief-lines.ts
 	init_format();
 	function briefLine(line, id, analysis, past) {
 		switch (id) {
@@ -41821,9 +43974,9 @@ ${[...lines, ...below].join("\n")}
 			isQuiet: false
 		};
 	}
-	// www/state/figure/brief-answer.ts
-	init_appearance();
+	// www/features/figures/state/brief-answer.ts
 	init_phrase();
+	init_appearance();
 	/** All four lines, or none if the run has no analysis. */
 	function briefLinesAt(session, moment, ui = {}) {
 		return readAt(session, moment, () => {
@@ -41833,7 +43986,7 @@ ${[...lines, ...below].join("\n")}
 			return retoldLines(analysis, vocabularyOf(ui), (line, id) => briefLine(line, id, analysis, past));
 		});
 	}
-	var inOrder$1 = (lines, ids) => (ids ?? []).flatMap((id) => lines.filter((line) => line.id === id));
+	var inOrder = (lines, ids) => (ids ?? []).flatMap((id) => lines.filter((line) => line.id === id));
 	/** A sentence on the first command up to `untilUs` after which the real system acts otherwise than its preset. Usually empty. */
 	function caveatUntil(scenario, untilUs, ui) {
 		for (const { atUs, command } of scenario.script) {
@@ -41842,2090 +43995,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return "";
 	}
-	// www/explain/rule-behind.ts
-	init_phrase();
-	init_answer_slugs();
-	init_format();
-	init_phrases();
-	/** More servers than this are counted, and not named. */
-	var MOST_NAMED = 3;
-	var phrase = phraseOf;
-	var ruleBehind = (fact) => ({
-		clause: clauseOf(fact),
-		explainedIn: answerOf$1(fact)
-	});
-	var ruleSentence = (fact, vocabulary = {}) => plainText(rendered([clauseOf(fact)], vocabulary));
-	function answerOf$1(fact) {
-		switch (fact.kind) {
-			case "vote-refused":
-				if (fact.because.type === "HearsLeader" && fact.isPreVote) return "pre-vote";
-				return hasVotedForItself(fact) ? "split-vote" : REFUSAL_ANSWERS[fact.because.type];
-			case "won": return fact.sets.length > 1 ? "both-majorities" : "election-majority";
-			case "timed-out": return "heartbeats";
-			case "pre-vote": return "pre-vote";
-			case "split-vote": return "split-vote";
-			case "transfer-waits": return "transfer-caught-up";
-			case "lost-forward": return "client-finds-leader";
-			case "read-needs-index": return "how-reads-work";
-			case "append-refused": return fact.because.type === "StaleTerm" ? "stale-append" : REFUSAL_ANSWERS[fact.because.type];
-			case "committed":
-			case "too-few-copies":
-				if (fact.sets.length > 1) return "both-majorities";
-				return fact.learners.length > 0 ? "promote-caught-up" : "commit-majority";
-			case "old-term": return "own-term-commit";
-			case "higher-term": return "leader-steps-down";
-			case "check-quorum": return "check-quorum";
-			case "overwritten": return "log-repair";
-			case "skipped-retry": return "client-session";
-			case "snapshot": return "install-snapshot";
-			case "read-needs-commit": return "own-term-read";
-			case "read-needs-majority":
-			case "stale-leader": return "read-round";
-			case "stale-copy": return "stale-read";
-			case "stale-lease": return "lease-drift";
-		}
-	}
-	var hasVotedForItself = ({ server, because }) => because.type === "AlreadyVoted" && serverName(because.candidate) === server;
-	function clauseOf(fact) {
-		const server = named$5(fact.server);
-		switch (fact.kind) {
-			case "vote-refused":
-			case "append-refused": return refusalClause(fact);
-			case "won":
-			case "timed-out":
-			case "pre-vote":
-			case "split-vote":
-			case "transfer-waits": return electionClause(fact);
-			case "lost-forward": return phrase("Only a leader can add a write to the log, so # forwarded it to # and kept no copy. That message was lost, and only # can send the write again", server, named$5(fact.leader), named$5(fact.client));
-			case "committed": return commitClause(fact);
-			case "too-few-copies": return shortfallClause(fact);
-			case "old-term": return oldTermClause(fact);
-			case "higher-term": return phrase("A leader steps down as soon as it sees a higher term: # led term #, and a message from # carried term #", server, termOf(fact.led), named$5(fact.sender), termOf(fact.term));
-			case "check-quorum": return phrase("With CheckQuorum, a leader steps down unless a majority answers it within an election timeout, and a majority here is #", fact.sets.every(({ voters }) => voters.includes(fact.server)) ? phrase("#, including # itself", majority(fact.sets), server) : majority(fact.sets));
-			case "overwritten": return phrase(fact.isUncommitted ? "Where logs conflict, the leader’s wins: #, so # deletes its own from there on. That entry was not committed, so no server has applied it" : "Where logs conflict, the leader’s wins: #, so # deletes its own from there on", conflict(fact.index, fact, server, named$5(fact.leader)), server);
-			case "skipped-retry": return skipClause(fact);
-			case "snapshot": return phrase("A leader cannot send entries that it has compacted, and # needs some of those, so # sends its snapshot through entry # instead", named$5(fact.follower), server, fact.through);
-			case "read-needs-majority":
-			case "read-needs-commit":
-			case "read-needs-index":
-			case "stale-copy":
-			case "stale-leader":
-			case "stale-lease": return readClause(fact);
-		}
-	}
-	/** `3 of 5` */
-	function majority(sets) {
-		const counts = sets.flatMap(({ needed, voters }) => [needed, voters.length]);
-		return phrase(sets.length > 1 ? "# of # new and # of # old voters" : "# of #", ...counts);
-	}
-	var conflict = (index, terms, own, leader) => phrase("entry # is from term # on #, but from term # on #", index, termOf(terms.ours), own, termOf(terms.theirs), leader);
-	function electionClause(fact) {
-		const server = named$5(fact.server);
-		switch (fact.kind) {
-			case "won": return winClause(fact);
-			case "timed-out": return phrase("A server starts an election when its election timer runs out: # moves to term # and votes for itself", server, termOf(fact.term));
-			case "pre-vote": return phrase("With PreVote, a server whose timer runs out first asks the others, so # starts an election only if a majority (#) would vote for it", server, majority(fact.sets));
-			case "split-vote": return splitClause(fact);
-			case "transfer-waits": return phrase("A leader hands over only once its successor has acknowledged its whole log, and # had not done so when # began the transfer", named$5(fact.successor), server);
-		}
-	}
-	function winClause({ server, term, sets, voters }) {
-		const [winner, now] = [named$5(server), termOf(term)];
-		const others = voters.filter((name) => name !== server);
-		let votes = phrase("# got # votes in term #", winner, voters.length, now);
-		if (others.length === 0) votes = phrase("# is the only voter", winner);
-		else if (others.length < voters.length && others.length <= MOST_NAMED) votes = phrase("in term #, # got its own vote and #", now, winner, phrase(others.length > 1 ? "those of #" : "that of #", listOf$1(others.map(named$5))));
-		return phrase("A candidate needs votes from a majority (#) to become the leader: #", majority(sets), votes);
-	}
-	function splitClause({ term, sets, candidates }) {
-		let tally = listOf$1(candidates.map(({ name, votes }) => phrase("# got #", named$5(name), votes)));
-		if (candidates.length > MOST_NAMED) tally = phrase("the best of # candidates got #", candidates.length, Math.max(...candidates.map(({ votes }) => votes)));
-		return phrase("A server votes only once per term, so candidates can split the votes and none gets a majority (#): in term #, #", majority(sets), termOf(term), tally);
-	}
-	function refusalClause(fact) {
-		const { because } = fact;
-		const isVote = fact.kind === "vote-refused";
-		const [server, asker] = [named$5(fact.server), named$5(isVote ? fact.candidate : fact.leader)];
-		const mustMatch = "A follower accepts entries only if its log matches the leader’s up to that point: #";
-		switch (because.type) {
-			case "StaleTerm": return phrase("A server rejects any request from an earlier term: #’s is from term #, and # is already in term #", asker, termOf(because.theirs), server, termOf(because.ours));
-			case "AlreadyVoted": {
-				const term = termOf(isVote ? fact.term : 0);
-				if (isVote && hasVotedForItself(fact)) return phrase("A server votes only once per term, and a candidate votes for itself, so # has no vote left for # in term #", server, asker, term);
-				return phrase("A server votes only once per term, and # has already voted for # in term #", server, named$5(serverName(because.candidate)), term);
-			}
-			case "LogBehind": return phrase("A server votes only for a candidate whose log is at least as up to date as its own: #", comparedLogs(because, server, asker));
-			case "HearsLeader": return phrase("With #, a server supports no candidate while it believes that a leader is alive, and #", phrase(isVote && fact.isPreVote ? "PreVote" : "leader stickiness"), knownLeader(fact.server, because.leader));
-			case "NoVote": return phrase("In this run only voters may vote, and # is not a voter in its own configuration", server);
-			case "LogTooShort": return phrase(mustMatch, phrase("# checks for entry #, which # does not have", asker, because.prevLogIndex, server));
-			case "TermMismatch": return phrase(mustMatch, conflict(because.prevLogIndex, because, server, asker));
-		}
-	}
-	function comparedLogs({ ourIndex, ourTerm, theirIndex, theirTerm }, voter, candidate) {
-		if (theirIndex === 0) return phrase("# has entries, and # has none", voter, candidate);
-		const [ours, theirs] = [termOf(ourTerm), termOf(theirTerm)];
-		if (ourTerm !== theirTerm) return phrase("#’s log ends in term #, but #’s only in term #", voter, ours, candidate, theirs);
-		return phrase("both logs end in term #, but #’s reaches entry # and #’s only entry #", ours, voter, ourIndex, candidate, theirIndex);
-	}
-	function knownLeader(server, leader) {
-		if (leader === null) return phrase("# may have heard from one recently", named$5(server));
-		if (serverName(leader) === server) return phrase("# is the leader itself", named$5(server));
-		return phrase("# still regards # as the leader", named$5(server), named$5(serverName(leader)));
-	}
-	function commitClause({ sets, learners }) {
-		if (sets.length > 1) return phrase("While the voters change, an entry needs a majority of both groups: #", majority(sets));
-		const [first = "", second] = sets[0]?.voters ?? [];
-		return phrase(learners.length > 0 ? "Learners do not count: an entry is committed once a majority of the voters has stored it, and #" : "An entry is committed once a majority has stored it, and #", second ? phrase("# is a majority", majority(sets)) : phrase("# is the only voter", named$5(first)));
-	}
-	function shortfallClause({ entry, sets, learners, holders }) {
-		if (sets.length > 1) return phrase("While the voters change, an entry needs a majority of both groups: #", majority(sets));
-		const voters = holders.filter((name) => sets[0]?.voters.includes(name));
-		const [first] = voters;
-		let copies = phrase("only # voters have #", voters.length, entry.name);
-		if (first === void 0) copies = phrase("no voter has #", entry.name);
-		else if (voters.length === holders.length && holders.length <= MOST_NAMED) copies = phrase("# is only on #", entry.name, listOf$1(holders.map(named$5)));
-		else if (voters.length === 1) copies = phrase("the only voter that has # is #", entry.name, named$5(first));
-		return phrase(learners.length > 0 ? "Learners do not count: an entry needs a majority of the voters (#), and #" : "An entry is committed only once a majority (#) has stored it, and #", majority(sets), copies);
-	}
-	function oldTermClause({ server, entry, leaderTerm, committedWith }) {
-		return phrase(committedWith === null ? "A leader does not commit an entry of an earlier term by counting copies: # is from term #, so # must first get an entry of term # onto a majority. Until then, it is not committed on any server" : "A leader commits an entry of an earlier term only together with one of its own: # is from term #, and is committed with entry # of term #", entry.name, termOf(entry.term), committedWith ?? named$5(server), termOf(leaderTerm));
-	}
-	function skipClause({ client, entry, appliedAt, isSameRequest }) {
-		if (isSameRequest) return phrase("Servers remember each client’s latest request and skip repeats: # was already applied as entry #, so entry # changes nothing", entry.name, appliedAt, entry.index);
-		return phrase("Servers remember each client’s latest request and skip older ones: entry # has a later request from #, so # changes nothing", appliedAt, named$5(client), entry.name);
-	}
-	function readClause(fact) {
-		const server = named$5(fact.server);
-		switch (fact.kind) {
-			case "read-needs-majority": return phrase(fact.hasNoLease ? "Without a valid lease, # answers a read only after a majority (#) confirms that it still leads" : "A leader may have been replaced without knowing it, so # answers a read only after a majority (#) confirms that it still leads", server, majority(fact.sets));
-			case "read-needs-commit": return phrase("A new leader does not know what is committed until it commits an entry of its own term, so # holds reads until it has committed one in term #", server, termOf(fact.term));
-			case "read-needs-index": return phrase("A follower answers a read only after it has applied its log up to the index that the leader has given it, and # has not applied entry # yet", server, fact.index);
-			case "stale-copy": return phrase("In this read mode, # answers from its own copy without asking any other server, so it can miss newer writes. Raft as in the paper does not read like this: only a leader answers, once a majority confirms that it still leads", server);
-			case "stale-leader":
-			case "stale-lease": return phrase(fact.kind === "stale-lease" ? "A lease is safe only if it ends before another leader is elected, but # still trusts its lease after #" : "In this read mode, # answers without checking that it still leads, so it does not notice that #", server, fact.successor ? phrase("# has replaced it", named$5(fact.successor)) : phrase("a later term has begun"));
-		}
-	}
-	// www/trace-queries/rules/evidence.ts
-	init_trace_reader();
-	init_operation();
-	init_phrases();
-	init_rule_history();
-	init_excerpt();
-	/** A search reads at most this many events. What lies further away counts as unknown. */
-	var MOST_EVENTS = 2e4;
-	/** The configuration is looked for among this many entries. */
-	var MOST_ENTRIES = 500;
-	var CHUNK = 128;
-	var RuleEvidence = class {
-		session;
-		trace;
-		constructor(session) {
-			this.session = session;
-			this.trace = new TraceReader(session, CHUNK);
-		}
-		/** From one time through another. */
-		stretch(fromUs, toUs) {
-			const { session } = this;
-			const endSeq = toUs === session.atUs() ? session.seq() : firstSeqAt(session, toUs + 1);
-			return {
-				fromUs: Math.max(0, fromUs),
-				toUs,
-				fromSeq: firstSeqAt(session, fromUs),
-				endSeq
-			};
-		}
-		/** The events from `fromSeq` up to `endSeq`, without it. */
-		*between(fromSeq, endSeq) {
-			for (let seq = fromSeq; seq < Math.min(endSeq, fromSeq + MOST_EVENTS); seq++) {
-				const event = this.trace.event(seq);
-				if (!event) return;
-				yield event;
-			}
-		}
-		/** The events before `endSeq`, the latest first. */
-		*before(endSeq) {
-			for (let seq = endSeq - 1; seq >= Math.max(0, endSeq - MOST_EVENTS); seq--) {
-				const event = this.trace.event(seq);
-				if (event) yield event;
-			}
-		}
-		/** A sentence must not state a rule that is switched off. */
-		isAnyOff(atUs, ...rules) {
-			const off = rulesOffAt({ atUs }, this.trace);
-			return rules.some((rule) => off.has(rule));
-		}
-		cell(seq, server, index) {
-			return this.session.logAt(seq, server, index, 1).find((cell) => cell.index === index);
-		}
-		/** By the configuration of this server. */
-		voterSets(seq, server) {
-			return this.session.majoritiesAt(seq, /* @__PURE__ */ new Uint32Array(), server).map(({ voters, needed }) => ({
-				voters,
-				needed
-			}));
-		}
-		/** The learners in a server's log up to an index. Empty if only its snapshot has the configuration. */
-		learners(seq, server, index) {
-			const voters = this.voterSets(seq, server).flatMap((set) => set.voters);
-			const from = Math.max(1, index - MOST_ENTRIES);
-			return this.session.logAt(seq, server, from, index - from + 1).findLast((cell) => cell.index <= index && cell.configuration)?.configuration?.learners.filter((name) => !voters.includes(name)) ?? [];
-		}
-	};
-	function namedEntry(cell) {
-		const { index, term, operation } = cell;
-		if (operation && operation.type !== "Get" && !isInitialEntry(cell)) return {
-			index,
-			term,
-			name: writeName(operation)
-		};
-		return {
-			index,
-			term,
-			name: ["entry #", [String(index)]]
-		};
-	}
-	// www/trace-queries/rules/pointers.ts
-	init_causes();
-	init_caption();
-	init_claims();
-	init_format();
-	init_operation();
-	/** Links contain these words, so none can change. */
-	var POINTED_SUBJECTS = [
-		"timeout",
-		"vote-refused",
-		"split-vote",
-		"win",
-		"step-down",
-		"transfer",
-		"append-refused",
-		"overwritten",
-		"snapshot",
-		"commit",
-		"open-entry",
-		"lost-forward",
-		"waiting-read",
-		"stale-read"
-	];
-	/** How far back a sentence can be about a stale read. */
-	var RECENT_US = 2e6;
-	/** The labels of the narrator that tell an election without a winner. */
-	var FAILED_ELECTIONS = [
-		"nobody has won term #, so # become candidates together",
-		"nobody has won term #, so # starts an election in term #",
-		"# got too few votes in time, so it tries again in term #",
-		"one election after another fails"
-	];
-	/** What a sentence that is shown at `atUs` can be about, the most important first. */
-	function* pointersOf(run, said, atUs) {
-		const { kind, seq, claims = [] } = said;
-		const event = kind !== "outcome" && kind !== "start" && kind !== "opening" && kind !== "written" && seq !== void 0 && atUs < (said.expiresUs ?? 1e400) ? run.trace.event(seq) : null;
-		if (event && event.atUs === said.atUs) yield* ofNarrated(run, event, said, atUs);
-		if (said.way && said.explainedIn) yield* latestStaleRead(run, atUs);
-		for (const claim of claims) {
-			const [server] = claim.names;
-			if (claim.type === "entry" && claim.is === "open" && server) yield {
-				about: "open-entry",
-				atUs,
-				server,
-				entry: claim.index
-			};
-			if (kind === "outcome" && said.explainedIn && claim.type === "role" && server) yield* latestWin(run, server, atUs);
-		}
-	}
-	/** `traceEvent` has completed a step of the narration. */
-	function* ofNarrated(run, traceEvent, said, nowUs) {
-		const { event, atUs, seq, cause } = traceEvent;
-		const { kind, claims = [], actors = [], asideActors = [] } = said;
-		const [headline] = said.phrases?.clauses ?? [];
-		if (Array.isArray(headline) && FAILED_ELECTIONS.includes(headline[0])) yield {
-			about: "split-vote",
-			atUs
-		};
-		if (kind === "stalemate") return;
-		if (kind === "lost") {
-			yield* ofDefeat(run, traceEvent);
-			return;
-		}
-		if (event.type === "Committed") {
-			for (const claim of claims.toReversed()) if (claim.type === "entry" && claim.is === "committed") yield {
-				about: "commit",
-				atUs,
-				entry: claim.index
-			};
-		}
-		if (event.type === "Returned") yield* ofResult(run, traceEvent, event.op);
-		const packet = event.type === "Lost" ? packetOf(cause, run.trace) : null;
-		if (packet?.type === "Forwarded" && packet.packet.type === "Request") yield {
-			about: "lost-forward",
-			atUs,
-			op: packet.packet.op
-		};
-		if (claims.some((claim) => claim.type === "client" && claim.is === "waiting") && event.type === "Sent" && (event.packet.type === "Query" || event.packet.type === "Request")) yield {
-			about: event.packet.type === "Query" ? "waiting-read" : "lost-forward",
-			atUs: nowUs,
-			op: event.packet.op
-		};
-		const named = [
-			...actors,
-			...asideActors,
-			...subjectsOf(claims),
-			...valuesIn(said).map(({ words }) => words)
-		];
-		const own = ofServerEvent(traceEvent);
-		if (own && named.includes(own.server)) yield own.about === "transfer" ? {
-			...own,
-			atUs: nowUs
-		} : own;
-		if (!said.explainedIn) return;
-		for (const later of run.between(seq + 1, 1e400)) {
-			if (later.atUs > atUs) break;
-			const aside = ofServerEvent(later);
-			if (aside && asideActors.includes(aside.server)) yield aside;
-		}
-	}
-	function ofServerEvent({ event, atUs }) {
-		if (event.type === "Restored") return {
-			about: "snapshot",
-			atUs,
-			server: serverName(event.server)
-		};
-		if (event.type !== "Noted") return null;
-		const { note } = event;
-		const where = {
-			atUs,
-			server: serverName(event.server)
-		};
-		switch (note.type) {
-			case "Became":
-				if (note.role === "follower") return {
-					about: "step-down",
-					...where
-				};
-				return {
-					about: note.role === "leader" ? "win" : "timeout",
-					...where
-				};
-			case "QuorumLost": return {
-				about: "step-down",
-				...where
-			};
-			case "VoteRefused": return {
-				about: "vote-refused",
-				...where
-			};
-			case "AppendRefused": return {
-				about: "append-refused",
-				...where
-			};
-			case "Truncated": return {
-				about: "overwritten",
-				...where
-			};
-			case "TransferStarted":
-			case "TransferAborted": return {
-				about: "transfer",
-				...where
-			};
-			default: return null;
-		}
-	}
-	/** A client has got its answer, or has given up. */
-	function* ofResult(run, { event, atUs, cause }, op) {
-		const outcome = event.type === "Returned" && event.outcome.type;
-		if (outcome === "Unknown") for (const about of [
-			"waiting-read",
-			"open-entry",
-			"lost-forward"
-		]) yield {
-			about,
-			atUs,
-			op
-		};
-		const operation = run.trace.operation(op);
-		if (outcome !== "Ok" || !operation || operation.type === "LeaderWrite" || isRead(operation)) return;
-		yield {
-			about: "commit",
-			atUs: sendingOf(cause, run.trace)?.atUs ?? atUs,
-			op
-		};
-	}
-	function* latestStaleRead({ session }, atUs) {
-		const [read] = session.lanes(Math.max(0, atUs - RECENT_US), atUs).ops.filter(({ stale, returnedUs }) => stale && (returnedUs ?? 1e400) <= atUs).sort((a, b) => (b.returnedUs ?? 0) - (a.returnedUs ?? 0));
-		if (read?.returnedUs) yield {
-			about: "stale-read",
-			atUs: read.returnedUs,
-			op: read.op
-		};
-	}
-	function* latestWin(run, server, atUs) {
-		for (const earlier of run.before(run.stretch(atUs, atUs).endSeq)) {
-			const pointer = ofServerEvent(earlier);
-			if (pointer?.about !== "win" || pointer.server !== server) continue;
-			yield pointer;
-			return;
-		}
-	}
-	/** A candidate has received one refusal too many, or has heard of the winner. If any voter had a better log, the sentence says that. */
-	function* ofDefeat(run, { event: last, cause, seq, atUs }) {
-		const packet = packetOf(cause, run.trace);
-		if (packet?.type !== "Raft") return;
-		const { from, to: candidate, term } = packet.message;
-		if (last.type !== "Delivered") {
-			if (run.session.roleAt(seq, candidate)?.term === term) yield* latestWin(run, serverName(from), atUs);
-			return;
-		}
-		const replied = /* @__PURE__ */ new Set([from]);
-		let chosen = null;
-		for (const earlier of run.before(seq)) {
-			const { event } = earlier;
-			const arrived = event.type === "Delivered" ? packetOf(earlier.cause, run.trace) : null;
-			if (arrived?.type === "Raft" && arrived.message.to === candidate && arrived.message.body.type === "RequestVoteReply") replied.add(arrived.message.from);
-			if (event.type !== "Noted") continue;
-			const { server, note } = event;
-			if (server === candidate && note.type === "Became") break;
-			if (note.type !== "VoteRefused" || note.candidate !== candidate || !replied.has(server)) continue;
-			if (!chosen || note.because.type === "AlreadyVoted" || note.because.type === "LogBehind") chosen = earlier;
-			if (note.because.type === "LogBehind") break;
-		}
-		const pointer = chosen && ofServerEvent(chosen);
-		if (pointer) yield pointer;
-	}
-	// www/trace-queries/rules/commits.ts
-	init_format();
-	init_operation();
-	init_quorum();
-	/** Without these, a leader counts copies in another way than the sentences say. */
-	var COUNTING_RULES = [
-		"commit-majority",
-		"both-majorities",
-		"removed-does-not-count"
-	];
-	/** Of the entries that one event commits, or that wait for one entry, only this many at the end are looked at. */
-	var MOST_COMMITTED = 16;
-	/** The entries that an event is the first to commit. Empty unless it is a leader's commit. */
-	function newlyCommitted({ session }, { event, seq }) {
-		if (event.type !== "Committed") return [];
-		const from = Math.max(1, event.through - MOST_COMMITTED + 1);
-		return session.logAt(seq, event.server, from, event.through - from + 1).filter(({ index, term }) => index <= event.through && !session.wasCommittedAt(seq, index, term));
-	}
-	/** The rule behind a leader's commit of these entries. A skipped retry comes first, then an entry of an earlier term. */
-	function ruleOfCommit(run, commit, cells) {
-		const { event, seq, atUs, cause } = commit;
-		const last = cells.at(-1);
-		if (event.type !== "Committed" || !last || cause === null) return null;
-		const { server: id, through } = event;
-		const server = serverName(id);
-		const leader = run.session.roleAt(cause + 1, id);
-		if (leader?.role !== "leader") return null;
-		const skipped = skippedRetry(run, seq, server, cells);
-		if (skipped) return skipped;
-		if (run.isAnyOff(atUs, ...COUNTING_RULES) || run.cell(seq, id, through)?.term !== leader.term) return null;
-		const { holders } = run.session.copiesAt(seq, through, leader.term);
-		if (!isMajority$1(run.session.majoritiesAt(cause + 1, Uint32Array.from(holders, serverNumber), id))) return null;
-		const old = cells.findLast(({ term, kind }) => term < leader.term && (kind !== "noop" || cells.length === 1));
-		if (old && !run.isAnyOff(atUs, "own-term-commit")) return {
-			kind: "old-term",
-			server,
-			entry: namedEntry(old),
-			leaderTerm: leader.term,
-			committedWith: through
-		};
-		const [sets, learners] = [run.voterSets(cause + 1, id), run.learners(cause + 1, id, through)];
-		return {
-			kind: "committed",
-			server,
-			entry: namedEntry(last),
-			sets,
-			learners
-		};
-	}
-	/** A request that must not be skipped has a `+` after its number, and does not match. */
-	var REQUEST = /^(C\d+)\.(\d+) /;
-	/** Finds a write among these entries whose session has already applied it, or a later request (thesis 6.3). */
-	function skippedRetry(run, seq, server, cells) {
-		for (const cell of cells.toReversed()) {
-			if (!cell.operation || isRead(cell.operation)) continue;
-			const found = requestsSince(run, seq, cell);
-			if (!found) continue;
-			const { own, client, requests } = found;
-			const [applied] = requests.filter(({ session, op, index }) => session === own.session && op >= own.op && index < own.index).filter(({ index, term }) => run.session.wasCommittedAt(seq + 1, index, term)).sort((a, b) => a.index - b.index);
-			if (!applied) continue;
-			const isSameRequest = applied.op === own.op;
-			return {
-				kind: "skipped-retry",
-				server,
-				client,
-				entry: namedEntry(cell),
-				appliedAt: applied.index,
-				isSameRequest
-			};
-		}
-		return null;
-	}
-	/** The request of an entry, and all requests that have been written to a log since its client first sent it. */
-	function requestsSince(run, seq, cell) {
-		const requests = [];
-		let own;
-		for (const { event } of run.before(seq)) {
-			if (own && event.type === "Invoked" && event.op === own.op) return {
-				own,
-				client: `C${event.client}`,
-				requests
-			};
-			const append = event.type === "Written" && event.write.append;
-			if (!append) continue;
-			for (const [i, { term, payload }] of append.entries.entries()) {
-				const [, session, op] = payload.type === "command" && REQUEST.exec(payload.text) || [];
-				const isOwn = append.first + i === cell.index && term === cell.term;
-				if (session === void 0 && isOwn) return null;
-				if (session === void 0) continue;
-				const request = {
-					index: append.first + i,
-					term,
-					session,
-					op: Number(op)
-				};
-				requests.push(request);
-				if (isOwn) own = request;
-			}
-		}
-		return null;
-	}
-	/** Why the leader that has an entry has not committed it. `null` if no leader has it, or it only waits for replies. */
-	function ruleOfOpenEntry(run, { seq, atUs }, { index, term }) {
-		const { session } = run;
-		if (session.wasCommittedAt(seq, index, term) || run.isAnyOff(atUs, ...COUNTING_RULES)) return null;
-		const { holders } = session.copiesAt(seq, index, term);
-		const [leader] = holders.flatMap((name) => session.roleAt(seq, serverNumber(name)) ?? []).filter(({ isUp, role }) => isUp && role === "leader").sort((a, b) => b.term - a.term);
-		if (!leader) return null;
-		const id = serverNumber(leader.name);
-		const cell = run.cell(seq, id, index);
-		if (!cell) return null;
-		const server = leader.name;
-		const old = run.isAnyOff(atUs, "own-term-commit") ? void 0 : waitingOldEntry(run, seq, leader, cell);
-		if (old) return {
-			kind: "old-term",
-			server,
-			entry: namedEntry(old),
-			leaderTerm: leader.term,
-			committedWith: null
-		};
-		if (isOnMajority(run, seq, id, cell)) return null;
-		const learners = run.learners(seq, id, index).filter((name) => holders.includes(name));
-		const sets = run.voterSets(seq, id);
-		return {
-			kind: "too-few-copies",
-			server,
-			entry: namedEntry(cell),
-			sets,
-			learners,
-			holders
-		};
-	}
-	/**
-	* The entry of an earlier term that a majority has in vain: `cell` itself, or a write that waits for it. In Figure 8 (c) the leader's
-	* own entry has too few copies, but what needs explaining is the write before it.
-	*/
-	function waitingOldEntry(run, seq, leader, cell) {
-		const id = serverNumber(leader.name);
-		if (cell.term < leader.term) return isOnMajority(run, seq, id, cell) ? cell : void 0;
-		if (isOnMajority(run, seq, id, cell)) return void 0;
-		const from = Math.max(1, cell.index - MOST_COMMITTED);
-		return run.session.logAt(seq, id, from, cell.index - from).filter(({ term, kind }) => term < leader.term && kind !== "noop").filter(({ index, term }) => !run.session.wasCommittedAt(seq, index, term)).findLast((old) => isOnMajority(run, seq, id, old));
-	}
-	function isOnMajority({ session }, seq, leader, { index, term }) {
-		const { holders } = session.copiesAt(seq, index, term);
-		return isMajority$1(session.majoritiesAt(seq, Uint32Array.from(holders, serverNumber), leader));
-	}
-	// www/trace-queries/rules/elections.ts
-	init_causes();
-	init_format();
-	init_quorum();
-	/** Of the elections of a stretch, only this many at the end are looked at. */
-	var MOST_TERMS = 4;
-	/** `won` is the event in which a server becomes the leader. */
-	function ruleOfWin(run, won, id) {
-		const { seq, atUs } = won;
-		if (run.isAnyOff(atUs, "election-majority", "votes-of-this-term", "both-majorities", "removed-does-not-count")) return null;
-		const leader = run.session.roleAt(seq + 1, id);
-		if (!leader) return null;
-		const sets = run.voterSets(seq, id);
-		const voters = [...new Set(leader.votes)].filter((name) => sets.some((set) => set.voters.includes(name)));
-		if (!isMajority$1(run.session.majoritiesAt(seq, Uint32Array.from(voters, serverNumber), id))) return null;
-		voters.sort((a, b) => serverNumber(a) - serverNumber(b));
-		return {
-			kind: "won",
-			server: leader.name,
-			term: leader.term,
-			sets,
-			voters
-		};
-	}
-	/** Why a server has become a candidate, or asks for pre-votes. */
-	function ruleOfCampaign(run, { seq, cause }, id, { role, term }) {
-		const server = serverName(id);
-		const packet = packetOf(cause, run.trace);
-		const hasPreVotes = packet?.type === "Raft" && packet.message.body.type === "PreVoteReply";
-		if (role === "preCandidate" || hasPreVotes) return {
-			kind: "pre-vote",
-			server,
-			sets: run.voterSets(seq, id)
-		};
-		return cause !== null && run.trace.event(cause)?.event.type === "TimerFired" ? {
-			kind: "timed-out",
-			server,
-			term
-		} : null;
-	}
-	/**
-	* The latest election of a stretch that a candidate would have won if the servers that it asked had not voted for rivals. An election
-	* that only begins at the stretch's end stands for the one before it. `isStated` says that the sentence itself names those votes as the
-	* reason, so no refusal is needed to show it.
-	*/
-	function ruleOfSplitVote(run, stretch, isStated = false) {
-		const { fromUs, toUs, fromSeq, endSeq } = stretch;
-		if (run.isAnyOff(toUs, "one-vote", "durable-vote", "synced-vote", "election-majority")) return null;
-		const terms = /* @__PURE__ */ new Set();
-		for (const { event } of run.between(fromSeq, endSeq)) if (event.type === "Noted" && event.note.type === "Became" && event.note.role === "candidate") terms.add(fromUs === toUs ? event.note.term - 1 : event.note.term);
-		for (const term of [...terms].sort((a, b) => b - a).slice(0, MOST_TERMS)) {
-			const tallies = talliesOf(run, endSeq, term);
-			const [first] = tallies.keys();
-			const sets = first === void 0 ? [] : run.voterSets(endSeq, first);
-			const [set, joint] = sets;
-			if (first === void 0 || !set || joint) continue;
-			const count = (names) => set.voters.filter((name) => names.includes(name)).length;
-			const all = [...tallies.values()];
-			const cast = all.flatMap(({ votes }) => votes);
-			const wasDecisive = all.some(({ votes, taken }) => count(isStated ? cast : [...votes, ...taken]) >= set.needed);
-			if (all.length < 2 || !wasDecisive || all.some(({ votes }) => count(votes) >= set.needed)) continue;
-			const candidates = Array.from(tallies, ([id, { votes }]) => ({
-				name: serverName(id),
-				votes: count(votes)
-			}));
-			return {
-				kind: "split-vote",
-				server: serverName(first),
-				term,
-				sets,
-				candidates
-			};
-		}
-		return null;
-	}
-	/** By candidate, in their order. Empty if the term has a winner, or if the search does not reach its beginning. */
-	function talliesOf(run, endSeq, term) {
-		const tallies = /* @__PURE__ */ new Map();
-		function tallyOf(id) {
-			const tally = tallies.get(id) ?? {
-				votes: [],
-				taken: []
-			};
-			tallies.set(id, tally);
-			return tally;
-		}
-		for (const { event, cause, seq } of run.before(endSeq)) {
-			if (event.type !== "Noted") continue;
-			const { server, note } = event;
-			const packet = packetOf(cause, run.trace);
-			const isAsked = packet?.type === "Raft" && packet.message.body.type === "RequestVote" && packet.message.term === term;
-			if (isAsked && note.type === "VoteGranted") tallyOf(note.candidate).votes.push(serverName(server));
-			if (isAsked && note.type === "VoteRefused" && note.because.type === "AlreadyVoted") tallyOf(note.candidate).taken.push(serverName(server));
-			if (note.type !== "Became" || note.term !== term) continue;
-			if (note.role === "leader") return /* @__PURE__ */ new Map();
-			if (note.role === "candidate") tallyOf(server).votes.push(serverName(server));
-			if (isFirstOfTerm(run, seq, term)) return new Map([...tallies].sort(([a], [b]) => a - b));
-		}
-		return /* @__PURE__ */ new Map();
-	}
-	function isFirstOfTerm({ session }, seq, term) {
-		for (let id = 1;; id++) {
-			const server = session.roleAt(seq, id);
-			if (!server) return true;
-			if (server.term >= term) return false;
-		}
-	}
-	/** The latest transfer of the leadership, unless its leader has told the successor to take over. */
-	function ruleOfTransfer(run, { endSeq }) {
-		for (const { event, atUs } of run.before(endSeq)) {
-			if ((event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message : null)?.body.type === "TimeoutNow") return null;
-			if (event.type !== "Noted" || event.note.type !== "TransferStarted") continue;
-			if (run.isAnyOff(atUs, "transfer-caught-up")) return null;
-			return {
-				kind: "transfer-waits",
-				server: serverName(event.server),
-				successor: serverName(event.note.to)
-			};
-		}
-		return null;
-	}
-	// www/trace-queries/rules/events.ts
-	init_causes();
-	init_format();
-	function ruleOfEvent(run, traceEvent) {
-		const { event } = traceEvent;
-		if (event.type === "Noted") return ruleOfNote(run, traceEvent, event);
-		if (event.type === "Sent" && event.packet.type === "Raft") return snapshotIn(event.packet.message);
-		if (event.type === "Restored") return snapshotIn(messageBehind(run, traceEvent));
-		return null;
-	}
-	function messageBehind({ trace }, { cause }) {
-		const packet = packetOf(cause, trace);
-		return packet?.type === "Raft" ? packet.message : null;
-	}
-	function snapshotIn(message) {
-		if (message?.body.type !== "InstallSnapshot") return null;
-		const [server, follower] = [serverName(message.from), serverName(message.to)];
-		return {
-			kind: "snapshot",
-			server,
-			follower,
-			through: message.body.snapshot.lastIndex
-		};
-	}
-	function ruleOfNote(run, traceEvent, { server: id, note }) {
-		const { seq, atUs } = traceEvent;
-		const server = serverName(id);
-		switch (note.type) {
-			case "VoteRefused": {
-				const { because } = note;
-				const term = run.session.roleAt(seq, id)?.term;
-				const request = messageBehind(run, traceEvent);
-				if (term === void 0 || !request) return null;
-				if (because.type === "LogBehind" && run.isAnyOff(atUs, "term-before-index")) return null;
-				const isPreVote = request.body.type === "PreVote";
-				return {
-					kind: "vote-refused",
-					server,
-					candidate: serverName(note.candidate),
-					because,
-					term,
-					isPreVote
-				};
-			}
-			case "AppendRefused": return {
-				kind: "append-refused",
-				server,
-				leader: serverName(note.leader),
-				because: note.because
-			};
-			case "QuorumLost": return {
-				kind: "check-quorum",
-				server,
-				sets: run.voterSets(seq, id)
-			};
-			case "Became": {
-				if (note.role === "leader") return ruleOfWin(run, traceEvent, id);
-				if (note.role !== "follower") return ruleOfCampaign(run, traceEvent, id, note);
-				const before = run.session.roleAt(seq, id);
-				if (before?.role !== "leader" || !before.isUp || before.term >= note.term) return null;
-				const message = messageBehind(run, traceEvent);
-				if (message?.term !== note.term) return null;
-				const sender = serverName(message.from);
-				return {
-					kind: "higher-term",
-					server,
-					led: before.term,
-					sender,
-					term: note.term
-				};
-			}
-			case "Truncated": {
-				const message = messageBehind(run, traceEvent);
-				if (message?.body.type !== "AppendEntries") return null;
-				const ours = run.cell(seq, id, note.from)?.term;
-				const theirs = message.body.entries[note.from - message.body.prevLogIndex - 1]?.term;
-				if (ours === void 0 || theirs === void 0 || ours === theirs) return null;
-				return {
-					kind: "overwritten",
-					server,
-					leader: serverName(message.from),
-					index: note.from,
-					ours,
-					theirs,
-					isUncommitted: isUncommitted(run, seq, note.from, ours)
-				};
-			}
-			default: return null;
-		}
-	}
-	/**
-	* Whether the events since its term began show that no server has committed an entry. `wasCommittedAt` knows only the first entry
-	* that was committed at an index, and with a rule off there can be a second.
-	*/
-	function isUncommitted(run, endSeq, index, term) {
-		for (const { event, seq } of run.before(endSeq)) {
-			if (event.type === "Committed" && event.through >= index && run.cell(seq, event.server, index)?.term === term) return false;
-			const note = event.type === "Noted" ? event.note : null;
-			if (note?.type === "Became" && note.role === "leader" && note.term === term) return !run.session.wasCommittedAt(endSeq, index, term);
-		}
-		return false;
-	}
-	// www/trace-queries/rules/forwarding.ts
-	init_causes();
-	init_format();
-	/** `null` unless the client's latest attempt before `endSeq` was lost between two servers. */
-	function ruleOfLostForward(run, write, endSeq) {
-		if (endSeq - write.seq > 2e4) return null;
-		const isRequest = (packet) => packet.type === "Request" && packet.op === write.op;
-		let fact = null;
-		for (const { event, cause } of run.between(write.seq, endSeq)) {
-			if (event.type === "Sent" && isRequest(event.packet)) fact = null;
-			const packet = event.type === "Lost" || event.type === "Delivered" ? packetOf(cause, run.trace) : null;
-			if (packet?.type !== "Forwarded" || !isRequest(packet.packet)) continue;
-			if (event.type === "Delivered") return null;
-			fact = {
-				kind: "lost-forward",
-				server: serverName(packet.from),
-				leader: serverName(packet.to),
-				client: write.client
-			};
-		}
-		return fact;
-	}
-	// www/trace-queries/rules/reads.ts
-	init_causes();
-	init_format();
-	init_quorum();
-	init_stale_answer();
-	/** Why this read, which ended before `endSeq`, was stale. `null` unless its server answered without asking another one. */
-	function ruleOfStaleRead(run, read, endSeq) {
-		const { session, trace } = run;
-		for (const { event, cause } of run.between(read.seq, endSeq)) {
-			if (event.type !== "Returned" || event.op !== read.op) continue;
-			const answer = sendingOf(cause, trace);
-			const query = answer && packetOf(answer.cause, trace);
-			if (!answer || query?.type !== "Query" || query.op !== read.op || query.mode === "read-index") return null;
-			const server = serverName(query.to);
-			if (query.mode === "stale") return {
-				kind: "stale-copy",
-				server
-			};
-			const why = staleCause(server, query.mode, standingIn(session.lanes(answer.atUs, answer.atUs)), (ids) => isMajority$1(session.majoritiesAt(answer.seq, Uint32Array.from(ids, serverNumber), query.to)));
-			if (why.kind === "behind") return query.mode === "lease" ? null : {
-				kind: "stale-copy",
-				server
-			};
-			return {
-				kind: why.kind === "lease" ? "stale-lease" : "stale-leader",
-				server,
-				successor: why.successor
-			};
-		}
-		return null;
-	}
-	/** Why a server has not answered this read before an event. */
-	function ruleOfWaitingRead(run, read, { seq, atUs }) {
-		const { operation } = read;
-		if (operation.type !== "Read" || operation.mode !== "read-index" && operation.mode !== "lease") return null;
-		const holder = holderOf(run, read, seq);
-		if (!holder) return ruleOfReadAtFollower(run, read, seq);
-		const { id, term } = holder;
-		const server = serverName(id);
-		const commitIndex = commitIndexOf(run, id, seq);
-		if (commitIndex === null) return null;
-		if (!run.session.wasCommittedAt(seq, commitIndex, term) && !run.isAnyOff(atUs, "own-term-read")) return {
-			kind: "read-needs-commit",
-			server,
-			term
-		};
-		if (run.isAnyOff(atUs, "read-round", "read-majority", "both-majorities")) return null;
-		const hasNoLease = operation.mode === "lease";
-		return {
-			kind: "read-needs-majority",
-			server,
-			sets: run.voterSets(seq, id),
-			hasNoLease
-		};
-	}
-	/** A follower has the leader's read index for this read, and waits until it has applied that entry. */
-	function ruleOfReadAtFollower(run, read, endSeq) {
-		if (endSeq - read.seq > 2e4) return null;
-		let asked = null;
-		let index = null;
-		for (const { event, cause } of run.between(read.seq, endSeq)) {
-			const packet = packetOf(cause, run.trace);
-			const sent = event.type === "Sent" ? event.packet : null;
-			if (packet?.type === "Query" && packet.op === read.op && sent?.type === "Raft" && sent.message.body.type === "ReadIndex") [asked, index] = [{
-				server: sent.message.from,
-				id: sent.message.body.id
-			}, null];
-			if (!asked) continue;
-			const reply = event.type === "Delivered" && packet?.type === "Raft" ? packet.message : null;
-			if (reply?.to === asked.server && reply.body.type === "ReadIndexReply" && reply.body.id === asked.id) index = reply.body.index;
-			const isAnswered = sent?.type === "Response" && sent.op === read.op && sent.from === asked.server;
-			const stops = (event.type === "Crashed" || event.type === "PoweredOff") && event.server === asked.server;
-			if (isAnswered || stops) asked = null;
-		}
-		return asked && index !== null ? {
-			kind: "read-needs-index",
-			server: serverName(asked.server),
-			index
-		} : null;
-	}
-	/** The leader that has received a read, has not answered it, and still leads the same term. */
-	function holderOf(run, read, endSeq) {
-		if (endSeq - read.seq > 2e4) return null;
-		const arrivals = /* @__PURE__ */ new Map();
-		for (const { event, cause, seq } of run.between(read.seq, endSeq)) {
-			const arrived = event.type === "Delivered" ? packetOf(cause, run.trace) : null;
-			if (arrived?.type === "Query" && arrived.op === read.op) arrivals.set(arrived.to, seq);
-			const relayed = arrived?.type === "Raft" && arrived.message.body.type === "ReadIndex" ? arrived.message : null;
-			if (relayed && arrivals.has(relayed.from)) arrivals.set(relayed.to, seq);
-			const sent = event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message : null;
-			if (sent?.body.type === "ReadIndexReply" && arrivals.has(sent.to)) arrivals.delete(sent.from);
-			if (event.type === "Sent" && event.packet.type === "Response" && event.packet.op === read.op) {
-				if (event.packet.reply.type === "Done") return null;
-				arrivals.delete(event.packet.from);
-			}
-		}
-		for (const [id, seq] of arrivals) {
-			const [then, now] = [run.session.roleAt(seq, id), run.session.roleAt(endSeq, id)];
-			if (then?.role === "leader" && now?.role === "leader" && now.isUp && now.term === then.term) return {
-				id,
-				term: now.term
-			};
-		}
-		return null;
-	}
-	/** From the leader's latest commit or AppendEntries. */
-	function commitIndexOf(run, leader, endSeq) {
-		for (const { event } of run.before(endSeq)) {
-			if (event.type === "Committed" && event.server === leader) return event.through;
-			const message = event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message : null;
-			if (message?.from === leader && message.body.type === "AppendEntries") return message.body.leaderCommit;
-		}
-		return null;
-	}
-	// www/trace-queries/rules/search.ts
-	init_format();
-	init_operation();
-	init_excerpt();
-	/** Of the events that fit a topic, only this many are looked at. */
-	var MOST_CANDIDATES = 50;
-	/** The rule that says the most. Among equals, that of the topic that the sentence mentions first. */
-	function ruleOfTopics(run, stretch, topics) {
-		let best = null;
-		for (const topic of topics) {
-			const fact = ruleOfTopic(run, stretch, topic);
-			if (!fact) continue;
-			const rank = rankOf(fact);
-			if (rank === 0) return fact;
-			if (!best || rank < best.rank) best = {
-				fact,
-				rank
-			};
-		}
-		return best?.fact ?? null;
-	}
-	/**
-	* Lower ranks come first. For “Entry 4 is committed. S4 installs a snapshot.”, a reader asks about the snapshot. For “S1 learns of
-	* term 2 and steps down. The new leader overwrites x=1.”, the first sentence has its reason already.
-	*/
-	function rankOf(fact) {
-		if (fact.kind === "committed" || fact.kind === "timed-out" || fact.kind === "pre-vote") return 2;
-		return fact.kind === "higher-term" || fact.kind === "won" ? 1 : 0;
-	}
-	/** Whether a rule applies in nearly every run. */
-	var isRoutine = (fact) => rankOf(fact) > 0;
-	function ruleOfTopic(run, stretch, topic) {
-		const end = {
-			seq: stretch.endSeq,
-			atUs: stretch.toUs
-		};
-		switch (topic.about) {
-			case "commit": return commitIn(run, stretch, topic);
-			case "open-entry": {
-				const index = topic.entries?.last;
-				const [holder] = topic.servers ?? [];
-				const term = topic.entries?.term ?? (index && holder && run.cell(end.seq, serverNumber(holder), index)?.term);
-				if (index && term) return ruleOfOpenEntry(run, end, {
-					index,
-					term
-				});
-				const op = topic.op ?? operationsIn(run, stretch, topic).at(-1)?.op;
-				const entry = op === void 0 ? void 0 : entriesOf$1(run, stretch, op).at(-1);
-				return entry ? ruleOfOpenEntry(run, end, entry) : null;
-			}
-			case "waiting-read": {
-				const read = operationsIn(run, stretch, topic).findLast(({ operation }) => isRead(operation));
-				return read ? ruleOfWaitingRead(run, read, end) : null;
-			}
-			case "stale-read": {
-				const read = operationsIn(run, stretch, topic).findLast(({ stale, returnedUs }) => stale && (returnedUs ?? 1e400) <= stretch.toUs);
-				return read ? ruleOfStaleRead(run, read, stretch.endSeq) : null;
-			}
-			case "lost-forward": {
-				const write = operationsIn(run, stretch, topic).findLast(({ operation }) => !isRead(operation));
-				return write ? ruleOfLostForward(run, write, stretch.endSeq) : null;
-			}
-			case "split-vote": return ruleOfSplitVote(run, stretch);
-			case "AlreadyVoted": return eventIn(run, stretch, topic) ?? ruleOfSplitVote(run, stretch, true);
-			case "transfer": return ruleOfTransfer(run, stretch);
-			default: return eventIn(run, stretch, topic);
-		}
-	}
-	/** The operations that were open during the stretch, and that the topic can mean. The oldest comes first. */
-	function operationsIn({ session }, { fromUs, toUs, endSeq }, topic) {
-		return session.lanes(fromUs, toUs).ops.filter(({ op, client, seq }) => seq < endSeq && op === (topic.op ?? op) && client === (topic.client ?? client)).filter(({ operation }) => topic.write === void 0 || topic.write === operationLabel(operation)).sort((a, b) => a.op - b.op);
-	}
-	/** The entries that were written for an operation, until the end of the stretch. */
-	function entriesOf$1(run, { endSeq }, op) {
-		const entries = [];
-		for (const { event } of run.before(endSeq)) {
-			if (event.type === "Invoked" && event.op === op) break;
-			const append = event.type === "Written" && event.write.append;
-			if (!append) continue;
-			for (const [i, { term, payload }] of append.entries.entries()) if (payload.type === "command" && idOf(payload.text)?.endsWith(`.${op}`)) entries.push({
-				index: append.first + i,
-				term
-			});
-		}
-		return entries.sort((a, b) => a.term - b.term || a.index - b.index);
-	}
-	function commitIn(run, stretch, { entries, op }) {
-		const own = op === void 0 ? null : entriesOf$1(run, stretch, op);
-		function isNamed({ index, term, kind }) {
-			if (own) return own.some((entry) => entry.index === index && entry.term === term);
-			return entries ? entries.first <= index && index <= entries.last : kind !== "noop";
-		}
-		const lowest = own?.[0] ? Math.min(...own.map(({ index }) => index)) : entries?.first ?? 0;
-		let ordinary = null;
-		let [highest, candidates] = [0, 0];
-		for (const traceEvent of run.between(stretch.fromSeq, stretch.endSeq)) {
-			const { event } = traceEvent;
-			if (event.type !== "Committed" || event.through < lowest || event.through <= highest) continue;
-			highest = event.through;
-			const fact = ruleOfCommit(run, traceEvent, newlyCommitted(run, traceEvent).filter(isNamed));
-			if (fact && fact.kind !== "committed") return fact;
-			ordinary = fact ?? ordinary;
-			if (++candidates === MOST_CANDIDATES) break;
-		}
-		return ordinary;
-	}
-	function fits(event, about) {
-		if (about === "snapshot") return event.type === "Restored" || event.type === "Sent" && event.packet.type === "Raft" && event.packet.message.body.type === "InstallSnapshot";
-		if (event.type !== "Noted") return false;
-		const { note } = event;
-		if (about === "append-refused") return note.type === "AppendRefused";
-		if (about === "overwritten") return note.type === "Truncated";
-		if (about === "step-down") return note.type === "QuorumLost" || note.type === "Became" && note.role === "follower";
-		if (about === "win") return note.type === "Became" && note.role === "leader";
-		if (about === "timeout") return note.type === "Became" && (note.role === "candidate" || note.role === "preCandidate");
-		return note.type === "VoteRefused" && [
-			"election",
-			"vote-refused",
-			note.because.type
-		].includes(about);
-	}
-	/** The server that a sentence about this event would name. */
-	function subjectOf(event, about) {
-		if (about === "election" && event.type === "Noted" && event.note.type === "VoteRefused") return event.note.candidate;
-		return "server" in event ? event.server : 0;
-	}
-	var isLeadersRefusal = ({ server, because }) => because.type === "HearsLeader" && because.leader !== null && serverName(because.leader) === server;
-	function eventIn(run, stretch, { about, servers = [] }) {
-		const events = [...run.between(stretch.fromSeq, stretch.endSeq)].filter(({ event }) => fits(event, about));
-		const named = events.filter(({ event }) => servers.includes(serverName(subjectOf(event, about))));
-		const facts = (named.length > 0 || [
-			"election",
-			"win",
-			"timeout"
-		].includes(about) ? named : events).slice(0, MOST_CANDIDATES).flatMap((event) => ruleOfEvent(run, event) ?? []);
-		const votes = facts.filter((fact) => fact.kind === "vote-refused");
-		if (votes.length === 0) return facts.at(about === "win" ? -1 : 0) ?? null;
-		return votes.findLast(({ because }) => because.type === "LogBehind") ?? votes.findLast(hasVotedForItself) ?? votes.findLast(isLeadersRefusal) ?? votes.at(-1) ?? null;
-	}
-	// www/trace-queries/rules/topics.ts
-	init_phrase();
-	var LABELS = {
-		LogBehind: [
-			"# has a longer log",
-			"# have longer logs",
-			"#’s log ends in a later term",
-			"the logs of # end in a later term",
-			"# has a more up-to-date log",
-			"# have more up-to-date logs",
-			"# could not win, because its log was behind",
-			"# could not win, because their logs were behind"
-		],
-		AlreadyVoted: [
-			"# has voted for itself",
-			"# has voted for #",
-			"# have voted for #"
-		],
-		StaleTerm: ["# is already in term #", "# are already in term #"],
-		NoVote: ["# has no vote", "# have no vote"],
-		HearsLeader: [
-			"# still acts as the leader and refuses",
-			"# still regards # as the leader",
-			"# still regard # as the leader",
-			"# may have heard from a leader recently",
-			"# refuses to vote until it times out too (its own requests are lost)",
-			"# refuse to vote until they time out too (their own requests are lost)"
-		],
-		election: ["# is refused"],
-		"vote-refused": [],
-		win: [
-			"# wins term #",
-			"# win term #",
-			"# hears no heartbeats, times out and wins term #",
-			"# hands over to #, which wins term #",
-			"After #, # leads term #"
-		],
-		timeout: [
-			"# starts an election in term #",
-			"# start elections in term #",
-			"# asks for pre-votes",
-			"# ask for pre-votes"
-		],
-		"split-vote": [
-			"the vote is split",
-			"#’s attempt in term # fails",
-			"#, at its second attempt",
-			"# times out, and elections continue up to term # without a winner"
-		],
-		transfer: [
-			"# begins to hand over to #",
-			"The transfer to # does not finish",
-			"# gives up the transfer to #",
-			"# sends no TimeoutNow, because # has not acknowledged its whole log"
-		],
-		"lost-forward": [
-			"# is paused, and the request that # forwards is lost",
-			"#’s write # is lost",
-			"# has no answer yet",
-			"# still has no answer",
-			"# still has no answer for #",
-			"# gives up",
-			"# ends with an unknown outcome"
-		],
-		"append-refused": [
-			"# is refused",
-			"# is already in term #",
-			"# are already in term #",
-			"# has no entry #",
-			"# have no entry #",
-			"# has a different entry #",
-			"# have a different entry #"
-		],
-		"step-down": [
-			"# steps down",
-			"# learns of term # and steps down",
-			"# steps down, because no majority has answered it (CheckQuorum)",
-			"# is no longer the leader",
-			"# has stepped down",
-			"it is no longer the leader",
-			"#’s reply carries its newer term #",
-			"# wins first, but steps down again",
-			"# win first, but step down again",
-			"at first, # and # depose each other"
-		],
-		overwritten: [
-			"the old # is replaced on #",
-			"the old # are replaced on #",
-			"# discards its conflicting #",
-			"# discard their conflicting #",
-			"the new leader overwrites # on #",
-			"# survives, and replaces # on #",
-			"# is discarded",
-			"# fails"
-		],
-		snapshot: ["# installs a snapshot through entry #", "# install a snapshot through entry #"],
-		commit: [
-			"# is on # of # # and is committed",
-			"the writes # are on # of # # and are committed",
-			"# is committed",
-			"# are committed",
-			"# is committed too",
-			"# are committed too",
-			"#’s write succeeds",
-			"# succeeds",
-			"# survives",
-			"the membership change completes",
-			"the log has this write more than once, but it takes effect only once",
-			"# has no effect, because a later request from # was committed first"
-		],
-		"open-entry": [
-			"# is on # of # # but is not committed",
-			"# is on # of # #, too few to commit it",
-			"the writes # are on # of # #, too few to commit them",
-			"# is not committed",
-			"# can commit # only together with a new entry of its own term",
-			"# has no answer yet",
-			"# still has no answer",
-			"# still has no answer for #",
-			"# can no longer be committed"
-		],
-		"waiting-read": [
-			"# has no answer yet",
-			"# still has no answer",
-			"# still has no answer for #",
-			"# gives up",
-			"no majority confirms that # still leads",
-			"# has not committed an entry of its own term"
-		],
-		"stale-read": ["#, which is stale"]
-	};
-	/** In the order in which these clauses of a step's result mention them. */
-	function topicsOf(clauses) {
-		const topics = [];
-		for (const phrase of clauses) {
-			if (typeof phrase === "string") continue;
-			if ("type" in phrase) {
-				topics.push(...topicsOf([phrase.words]));
-				continue;
-			}
-			const [label, parts] = phrase;
-			const values = valuesOf(phrase);
-			const servers = values.flatMap((value) => value.type === "server" ? value.words : []);
-			const entries = values.find((value) => "first" in value);
-			const client = values.find((value) => value.type === "client")?.words;
-			const write = values.find((value) => value.type === "command")?.words;
-			for (const [about, labels] of Object.entries(LABELS)) if (labels.includes(label)) topics.push({
-				about,
-				servers,
-				entries,
-				client,
-				write
-			});
-			topics.push(...topicsOf(parts));
-		}
-		return topics;
-	}
-	// www/trace-queries/rule-at.ts
-	init_caption();
-	init_results();
-	/** The rule behind the sentence that is shown at a time. The run must be known that far, but the playhead can be anywhere. */
-	function ruleAt(session, said, atUs = session.atUs()) {
-		if (!runsBuiltInRaft(session) || said.kind === "running" || said.kind === "waiting") return null;
-		if (isResult(said) || said.kind === "caption") {
-			const toUs = said.atUs ?? atUs;
-			const fact = ruleBetween(session, startOfMove(session, toUs), toUs, said);
-			return fact && {
-				fact,
-				pointer: null
-			};
-		}
-		let ordinary = null;
-		for (const pointer of pointersOf(new RuleEvidence(session), said, atUs)) {
-			const fact = ruleOfPointer(session, pointer);
-			if (fact?.kind === "committed") ordinary ??= {
-				fact,
-				pointer
-			};
-			else if (fact) return {
-				fact,
-				pointer
-			};
-		}
-		return ordinary;
-	}
-	function ruleOfPointer(session, pointer) {
-		const { about, atUs, server, entry, op } = pointer;
-		return ruleAbout(session, atUs, atUs, [{
-			about,
-			servers: server ? [server] : [],
-			...entry !== void 0 && { entries: {
-				first: entry,
-				last: entry
-			} },
-			...op !== void 0 && { op }
-		}]);
-	}
-	/**
-	* The rule behind a panel of a story, or behind a move: the steps that end after `fromUs` and until `toUs`.
-	* If the panel's caption was made from their results, its rule is one that the caption mentions.
-	*/
-	function ruleBetween(session, fromUs, toUs, { phrases } = {}) {
-		const results = session.scenario().steps.flatMap(({ result }) => isReported(result) && fromUs < result.toUs && result.toUs <= toUs ? result : []);
-		const [first, last] = [results[0], results.at(-1)];
-		if (!first || !last) return null;
-		const ruleOf = (clauses) => ruleAbout(session, first.fromUs, toUs, topicsOf(clauses));
-		if (phrases && !phrases.isNarrated) return ruleOf([...phrases.clauses, ...phrases.asides]);
-		const fact = ruleOf(results.toReversed().flatMap((result) => result.phrases.flat()));
-		return fact && isRoutine(fact) ? ruleOf(last.phrases.flat()) : fact;
-	}
-	/** The rule behind what happened from one time through another, for a sentence with these topics. */
-	function ruleAbout(session, fromUs, toUs, topics) {
-		if (topics.length === 0 || !runsBuiltInRaft(session)) return null;
-		const run = new RuleEvidence(session);
-		return ruleOfTopics(run, run.stretch(fromUs, toUs), topics);
-	}
-	function runsBuiltInRaft(session) {
-		const { protocol, program } = session.scenario();
-		return protocol === "raft" && program === null;
-	}
-	/** When the steps that lead to this time began: after the previous caption, or with the move that they belong to. */
-	function startOfMove(session, atUs) {
-		let [startUs, markUs, endUs] = [
-			-1,
-			-1,
-			-1
-		];
-		for (const { kind, result } of session.scenario().steps) {
-			if (kind === "caption" || kind === "move" || kind === "fork") markUs = endUs;
-			if (!isReported(result)) continue;
-			if (result.toUs > atUs) break;
-			[startUs, endUs] = [markUs, result.toUs];
-		}
-		return startUs;
-	}
-	// www/state/move-narration.ts
-	function withMoves(automatic, scenario, atUs) {
-		const { fork, endUs } = scenario;
-		if (!fork) return automatic;
-		const own = arranged.get(automatic.pace) ?? arrange(automatic, scenario, fork);
-		arranged.set(automatic.pace, own);
-		const steps = [...automatic.steps.filter((step) => step.atUs < fork.atUs), ...own.steps];
-		const at = steps.findLastIndex((step) => step.atUs <= atUs);
-		return {
-			...automatic,
-			steps,
-			at: Math.max(0, at),
-			pace: own.pace,
-			restUs: endUs,
-			isPaceFixed: true
-		};
-	}
-	function arrange(automatic, scenario, fork) {
-		const sentences = sentencesOf(scenario, fork);
-		const steps = [];
-		const pace = automatic.pace.filter(({ fromUs }) => fromUs < fork.atUs);
-		let read = 0;
-		for (const [i, told] of sentences.entries()) {
-			while ((automatic.steps[read + 1]?.atUs ?? 1e400) <= told.atUs) read += 1;
-			const untilUs = sentences[i + 1]?.atUs ?? told.atUs;
-			const step = {
-				...told,
-				seq: automatic.steps[read]?.seq ?? 0,
-				untilUs,
-				claims: [],
-				isSteered: true
-			};
-			steps.push(step);
-			pace.push(...paceOfStep(step, automatic.flights ?? []));
-		}
-		return {
-			steps,
-			pace
-		};
-	}
-	function sentencesOf(scenario, fork) {
-		const sentences = [{
-			...AT_FORK,
-			kind: "outcome",
-			atUs: fork.atUs
-		}];
-		for (const { atUs, typed } of movesOf(scenario).moves) {
-			const last = typed?.steps.findLast(({ result }) => isReported(result));
-			if (!typed || !last?.result) continue;
-			const move = statedMove(typed);
-			let label = resultCaption({
-				clauses: move ? [clauseOf$2(move)] : [],
-				asides: []
-			});
-			if (typed.caption) label = resultCaption({
-				clauses: [captionClause(typed.caption)],
-				asides: []
-			});
-			if (atUs < last.result.toUs) sentences.push({
-				...label,
-				kind: "running",
-				atUs
-			});
-			sentences.push(resultSentence(last.text, last.result));
-		}
-		return sentences;
-	}
-	function paceOfStep(step, flights) {
-		const { atUs, untilUs, kind } = step;
-		const lengthUs = untilUs - atUs;
-		if (lengthUs === 0) return [{
-			fromUs: atUs,
-			speed: 1
-		}];
-		if (kind !== "running") return [{
-			fromUs: atUs,
-			speed: lengthUs / 1e6 / MOVE_S.result
-		}];
-		const parts = partsOf$2(step, flights.filter(({ sentUs, arrivesUs }) => sentUs < untilUs && arrivesUs > atUs)).map(({ fromUs, us, speed }) => ({
-			fromUs,
-			us,
-			seconds: speed === null ? us / lengthUs * MOVE_S.idle : us / 1e6 / speed * MOVE_S.crossing
-		}));
-		const haste = Math.max(1, parts.reduce((sum, { seconds }) => sum + seconds, 0) / MOVE_S.longest);
-		return parts.map(({ fromUs, us, seconds }) => ({
-			fromUs,
-			speed: us / 1e6 / seconds * haste
-		}));
-	}
-	var MOVE_S, AT_FORK, arranged;
-	var init_move_narration = __esmMin((() => {
-		init_caption();
-		init_results();
-		init_run_moves();
-		init_stated_move();
-		init_kinds();
-		init_pace();
-		/** In seconds: how long a message takes to cross, all the time without messages, a whole move, and a result that another move follows. */
-		MOVE_S = {
-			crossing: .4,
-			idle: .8,
-			longest: 2,
-			result: 1.2
-		};
-		AT_FORK = resultCaption({
-			clauses: [["time waits for your move", []]],
-			asides: [["no election timer fires until you let it run", []]]
-		});
-		/** By the pace of the automatic narration, which is a new array whenever more of the run has been read. */
-		arranged = /* @__PURE__ */ new WeakMap();
-	}));
-	// www/trace-queries/stop-messages.ts
-	/** The elections that a step tells. A caption replaces the steps just before it. */
-	function campaignsOf(step, session) {
-		if (step.kind !== "elected" && step.kind !== "caption") return [];
-		const first = Math.max(0, step.seq + 1 - NEAR_EVENTS$1);
-		const campaigns = /* @__PURE__ */ new Map();
-		for (const { event, seq, atUs } of session.events(first, step.seq + 1 - first)) {
-			if (step.atUs - atUs > 5e3 || event.type !== "Noted" || event.note.type !== "Became") continue;
-			const { role } = event.note;
-			if (role === "candidate" || role === "leader") campaigns.set(event.server, {
-				name: serverName(event.server),
-				hasWon: role === "leader",
-				seq,
-				atUs
-			});
-		}
-		return [...campaigns.values()];
-	}
-	/** Whether a step tells that a follower refuses an AppendEntries. */
-	function refusesAppend({ kind, seq }, session) {
-		const event = kind === "incident" ? session.events(seq, 1)[0]?.event : void 0;
-		return event?.type === "Noted" && event.note.type === "AppendRefused";
-	}
-	var NEAR_EVENTS$1;
-	var init_stop_messages = __esmMin((() => {
-		init_transmission();
-		init_format();
-		init_narration$1();
-		init_rounds();
-		/** A caption's election is this close to it, among nine servers. */
-		NEAR_EVENTS$1 = 200;
-	}));
-	// www/state/stops/merge.ts
-	function weightOf(step, session) {
-		const { kind, claims, way } = step;
-		return claims.some(({ type }) => type === "removed" || type === "process" || type === "apart") || way !== void 0 || refusesAppend(step, session) ? "essential" : WEIGHTS[kind];
-	}
-	/** `all` are the steps of one move, which is made at `moveUs`. */
-	function worthStopping(all, moveUs, session) {
-		const steps = withoutEndlessElections(all);
-		const weighing = (weight) => steps.filter((step) => weightOf(step, session) === weight);
-		const kept = /* @__PURE__ */ new Set([...steps.filter(({ atUs }) => atUs === moveUs), ...weighing("essential")]);
-		for (const step of [...weighing("cause"), ...weighing("detail")]) {
-			const isRepetition = [...kept].some(({ kind }) => kind === step.kind && kind !== "incident");
-			if (kept.size < USUAL_STOPS && !isRepetition) kept.add(step);
-		}
-		for (const step of campaignsAround(steps, kept)) kept.add(step);
-		return steps.filter((step) => kept.has(step) && WEIGHTS[step.kind] !== "none");
-	}
-	/** A stop in the middle of an election needs the rest of it: "S3 starts an election in term 2" cannot be followed by "S4 wins term 3". */
-	function campaignsAround(steps, kept) {
-		const needed = [];
-		let campaigns = [];
-		for (const step of steps) {
-			if (CAMPAIGNING.includes(step.kind)) campaigns.push(step);
-			if (step.kind === "elected" && campaigns.some((one) => kept.has(one))) needed.push(...campaigns);
-			if (step.kind === "elected" || step.kind === "caption") campaigns = [];
-		}
-		return needed;
-	}
-	/** If the narration says again and again that elections fail, the leaders in between are no news. */
-	function withoutEndlessElections(steps) {
-		const failures = steps.filter(({ kind }) => kind === "stalemate");
-		const [first, , ...later] = failures.filter(({ text }) => text === failures.at(-1)?.text);
-		const last = later.at(-1);
-		if (!first || !last) return steps;
-		return steps.filter(({ atUs, kind }) => atUs <= first.atUs || atUs >= last.atUs || NEWS.includes(kind));
-	}
-	var USUAL_STOPS, WEIGHTS, CAMPAIGNING, NEWS;
-	var init_merge = __esmMin((() => {
-		init_stop_messages();
-		/** A move has more stops than this only if more of its steps are essential. */
-		USUAL_STOPS = 3;
-		WEIGHTS = {
-			start: "essential",
-			opening: "essential",
-			caption: "essential",
-			result: "essential",
-			stopped: "essential",
-			elected: "essential",
-			steppedDown: "essential",
-			stalemate: "essential",
-			committed: "essential",
-			violation: "essential",
-			violating: "essential",
-			refused: "essential",
-			timeout: "cause",
-			lost: "cause",
-			written: "cause",
-			gaveUp: "cause",
-			learned: "cause",
-			incident: "detail",
-			requested: "detail",
-			readRequested: "detail",
-			answered: "detail",
-			appended: "detail",
-			votesRequested: "detail",
-			votesGranted: "detail",
-			heartbeats: "none",
-			running: "none",
-			waiting: "none",
-			outcome: "none"
-		};
-		CAMPAIGNING = [
-			"timeout",
-			"refused",
-			"lost"
-		];
-		/** These are still stops while one election follows another. */
-		NEWS = [
-			"caption",
-			"committed",
-			"violation",
-			"violating"
-		];
-	}));
-	// www/state/stops/settle.ts
-	/**
-	* The stop of a step. It stays at the step's own time if it would have to wait until `limitUs`. A refused vote then has no stop, because
-	* its "no" could not be drawn.
-	*/
-	function settled(step, limitUs, session) {
-		const winner = campaignsOf(step, session).findLast(({ hasWon }) => hasWon)?.name;
-		const awaited = winner ? [followedUs(winner, step, session)] : awaitedTimes(step, session);
-		const atUs = Math.max(step.atUs, ...awaited);
-		if (atUs < Math.min(limitUs, step.expiresUs ?? 1e400)) return {
-			atUs,
-			told: step
-		};
-		if (step.kind === "refused" && atUs > step.atUs) return null;
-		if (step.kind !== "elected") return {
-			atUs: step.atUs,
-			told: step
-		};
-		return {
-			atUs: step.atUs,
-			told: withNewAside(step, [NOT_FOLLOWED, ...asidesOf(step)])
-		};
-	}
-	function followedUs(winner, { seq }, session) {
-		const leaderAt = (atUs) => session.timelineLanes(atUs, atUs, false).terms.at(-1)?.leader;
-		return [...new Set(session.events(seq, NEAR_EVENTS).map(({ atUs }) => atUs))].find((atUs) => leaderAt(atUs) === winner) ?? 1e400;
-	}
-	function awaitedTimes(step, session) {
-		const { kind, text, claims } = step;
-		if (kind === "caption" && COUNTS_VOTES.test(text)) return eventsUntil(step, session).flatMap(({ event }) => event.type === "Sent" && grantsVote(event) ? event.arrivesUs : []);
-		if (refusesAppend(step, session)) return refusalsOf(step, session).map(({ arrivesUs }) => arrivesUs);
-		if (kind === "refused" || kind === "steppedDown" && step.aside !== null) {
-			const sentTimes = refusalsOf(step, session).map(({ sentUs }) => sentUs);
-			if (sentTimes.length > 0) return sentTimes;
-		}
-		if (kind === "caption") {
-			const candidacies = campaignsOf(step, session).flatMap((one) => syncTimes(one, session));
-			if (candidacies.length > 0) return candidacies;
-		}
-		return kind === "timeout" || claims.some(({ type }) => type === "removed") ? syncTimes(step, session) : [];
-	}
-	/** The replies in which the actors of a step refuse. A server that has learned of a new term stores that before it replies. */
-	function refusalsOf({ seq, atUs, actors = [], claims }, session) {
-		const named = subjectsOf(claims);
-		const unsent = {
-			sentUs: 1e400,
-			arrivesUs: 1e400
-		};
-		const replies = /* @__PURE__ */ new Map();
-		for (const { event, atUs: eventUs } of session.events(Math.max(0, seq - NEAR_EVENTS), 400)) {
-			if (eventUs < atUs - 5e3) continue;
-			if (event.type === "Noted" && eventUs <= atUs && actors.includes(serverName(event.server))) {
-				const asker = refusedIn(event.note);
-				if (asker !== null && (named.length === 1 || named.includes(serverName(asker)))) replies.set(`${event.server} ${asker}`, unsent);
-			}
-			if (event.type !== "Sent" || event.packet.type !== "Raft") continue;
-			const { from, to, body } = event.packet.message;
-			if (("granted" in body && !body.granted || "success" in body && !body.success) && replies.get(`${from} ${to}`) === unsent) replies.set(`${from} ${to}`, {
-				sentUs: eventUs,
-				arrivesUs: event.arrivesUs
-			});
-		}
-		return [...replies.values()];
-	}
-	function refusedIn(note) {
-		if (note.type === "VoteRefused") return note.candidate;
-		return note.type === "AppendRefused" ? note.leader : null;
-	}
-	/** When the disks have stored what was written in the instant of a step. */
-	function syncTimes({ seq, atUs }, session) {
-		const writers = /* @__PURE__ */ new Set();
-		const times = [];
-		for (const { event, atUs: eventUs } of session.events(seq, NEAR_EVENTS)) {
-			if (event.type === "Written" && eventUs === atUs) writers.add(event.server);
-			if (event.type === "Synced" && writers.delete(event.server)) times.push(eventUs);
-		}
-		return times;
-	}
-	function grantsVote({ packet }) {
-		const body = packet.type === "Raft" ? packet.message.body : null;
-		return body?.type === "RequestVoteReply" && body.granted;
-	}
-	var NEAR_EVENTS, COUNTS_VOTES, NOT_FOLLOWED, eventsUntil;
-	var init_settle = __esmMin((() => {
-		init_claims();
-		init_format();
-		init_phrases();
-		init_narration$1();
-		init_wording();
-		init_stop_messages();
-		/** What a step waits for is this close to it, among nine servers. */
-		NEAR_EVENTS = 200;
-		/** An author's caption has no claims, so only its words say that it counts votes. */
-		COUNTS_VOTES = /\b(has|have) (one|two|three|four|five|\d+) votes?\b/;
-		NOT_FOLLOWED = phraseOf("no majority follows it yet");
-		/** Up to and including the step's own event. */
-		eventsUntil = ({ seq }, session) => session.events(Math.max(0, seq + 1 - NEAR_EVENTS), Math.min(seq + 1, NEAR_EVENTS));
-	}));
-	// www/state/stops/find.ts
-	/** The stops around the event `middleSeq`, which is near the playhead. */
-	function findStops(session, frame, scenario, { builtIn, omitsClients }, middleSeq = frame.seq) {
-		const { fork } = scenario;
-		const endUs = fork?.atUs ?? frame.scenarioEndUs;
-		const written = writtenSteps(builtIn ?? "", endUs ?? -1);
-		if (written) return {
-			stops: [...written.map(stopAt), {
-				atUs: scenario.endUs,
-				told: "outcome"
-			}],
-			isWhole: true,
-			endSeq: 0
-		};
-		const narrator = new Narrator(session, earlierFrame(session, frame, REACH_EVENTS, middleSeq), omitsClients);
-		const isRead = readAround(narrator, session, frame, endUs, middleSeq + REACH_EVENTS);
-		const isFromStart = narrator.start.seq === 0;
-		const steps = narrator.steps.slice(isFromStart ? 0 : 1).filter(({ atUs }) => atUs < (fork?.atUs ?? 1e400));
-		const stops = timedStops(steps, scenario, session, endUs ?? narrator.knownUs);
-		if (fork) stops.push(...typedStops(scenario));
-		else if (isRead && !hasSteps(scenario) && !endsWithCaption(steps, endUs)) stops.push({
-			atUs: endUs ?? calmedUs(narrator, frame),
-			told: "outcome"
-		});
-		return {
-			stops: inOrder(stops, startUsOf(scenario)),
-			isWhole: isFromStart && isRead,
-			endSeq: narrator.seq
-		};
-	}
-	/** Returns whether the narrator has reached the end. Without `endUs`, that is where nothing more happens. */
-	function readAround(narrator, session, frame, endUs, lastSeq) {
-		while (narrator.seq < lastSeq) {
-			const { knownUs, steps, commandedUs } = narrator;
-			const isRestless = endUs === null && (steps.at(-12)?.atUs ?? 0) > commandedUs;
-			const wantedUs = endUs ?? calmUs(narrator, frame);
-			if (isRestless || knownUs >= wantedUs && steps.length > 0) return true;
-			const toUs = Math.min(wantedUs, knownUs + SLICE.us);
-			narrator.readOn(Math.min(toUs, session.lookAhead(toUs, SLICE.budgetMs)), lastSeq - narrator.seq);
-			if (narrator.knownUs === knownUs) return true;
-		}
-		return false;
-	}
-	function timedStops(steps, scenario, session, endUs) {
-		const movesUs = movesOf(scenario).moves.flatMap(({ atUs, typed }) => typed ? [] : atUs);
-		const isVisitors = isMoveByMove(scenario) || scenario.script.at(-1)?.command.type !== "end";
-		const stops = [];
-		for (const [i, moveUs] of [0, ...movesUs].entries()) {
-			const nextUs = movesUs[i] ?? endUs + 1;
-			const kept = worthStopping(steps.filter(({ atUs }) => moveUs <= atUs && atUs < nextUs), moveUs, session);
-			const essential = kept.filter((step) => weightOf(step, session) === "essential");
-			for (const step of kept) {
-				const isLimit = (next) => next.atUs > step.atUs && !(step.kind !== "incident" && refusesAppend(next, session));
-				const stop = settled(step, essential.find(isLimit)?.atUs ?? nextUs, session);
-				if (!stop) continue;
-				if ((refusesAppend(step, session) ? stop.atUs : step.atUs) > (stops.at(-1)?.atUs ?? -1)) stops.push(stop);
-			}
-			if (isVisitors && i > 0 && kept.length === 0) stops.push({
-				atUs: moveUs,
-				told: null
-			});
-			if (isVisitors && i === 0 && movesUs.length > 0) stops.push({
-				atUs: (Math.ceil(nextUs / 1e3) - 1) * 1e3,
-				told: "outcome"
-			});
-		}
-		return stops;
-	}
-	/** The position from which the first typed move is made, and the result of each. */
-	function typedStops(scenario) {
-		const endsUs = movesOf(scenario).moves.flatMap(({ typed }) => typed?.endUs ?? []);
-		return [scenario.fork?.atUs ?? 0, ...endsUs].map((atUs) => ({
-			atUs,
-			told: null
-		}));
-	}
-	/** When the effects of the last step have spread. */
-	function calmedUs({ steps, commandedUs, changedUs }, frame) {
-		const toldUs = Math.max(steps.at(-1)?.atUs ?? 0, commandedUs);
-		return toldUs + Math.min(Math.max(changedUs - toldUs, longest(frame, "heartbeat")), SETTLING_US);
-	}
-	/** Leaves out the set-up of a scenario with steps, and each stop that is not before the next one. */
-	function inOrder(stops, startUs) {
-		const kept = [];
-		for (const stop of stops.toReversed()) if (stop.atUs > startUs && stop.atUs < (kept.at(-1)?.atUs ?? 1e400)) kept.push(stop);
-		return [stops.findLast(({ atUs }) => atUs === startUs) ?? {
-			atUs: startUs,
-			told: null
-		}, ...kept.reverse()];
-	}
-	var REACH_EVENTS, SLICE, SETTLING_US, stopAt, endsWithCaption;
-	var init_find = __esmMin((() => {
-		init_scenario();
-		init_written_stories();
-		init_run_moves();
-		init_stop_messages();
-		init_narration();
-		init_narration_builder();
-		init_merge();
-		init_settle();
-		/** Of a long run, this many events are read on each side of the playhead. Five idle servers take ten seconds for them. */
-		REACH_EVENTS = 6e3;
-		SLICE = {
-			us: 25e4,
-			budgetMs: 100
-		};
-		/** The last stop waits this long at most for the logs to become equal. */
-		SETTLING_US = 1e6;
-		stopAt = (step) => ({
-			atUs: step.atUs,
-			told: step
-		});
-		endsWithCaption = (steps, endUs) => steps.some(({ kind, atUs }) => kind === "caption" && atUs === endUs);
-	}));
-	// www/state/stops/route.ts
-	function stopsAround({ session, frame, scenario, text, options }, mayBeFar = false) {
-		const key = `${options.builtIn ?? null} ${Boolean(options.omitsClients)} ${text}`;
-		const middleSeq = Math.round(frame.seq / GRID_EVENTS) * GRID_EVENTS;
-		const known = cache.get(session);
-		if (known?.key === key) {
-			const readsWholeRun = known.isWhole && middleSeq <= 12e3 && known.endSeq < middleSeq + 6e3;
-			if (known.middleSeq === middleSeq || readsWholeRun || mayBeFar) return known;
-		}
-		const found = {
-			...findStops(session, frame, scenario, options, middleSeq),
-			key,
-			middleSeq
-		};
-		cache.set(session, found);
-		return found;
-	}
-	function withRoute(narration, moment) {
-		const { frame, scenario } = moment;
-		const nowUs = positionUs(frame.atUs, scenario);
-		function fromUs() {
-			const { stops, isWhole } = stopsAround(moment);
-			const last = stops.at(-1);
-			return isWhole && last?.told === "outcome" ? Math.min(nowUs, last.atUs) : nowUs;
-		}
-		const route = {
-			isAtStop: moment.isResting && currentStop(moment) !== void 0,
-			toStop: (by) => towards(stopTimes(moment), by, fromUs()),
-			toMove: (by) => towards(moveTimes(stopTimes(moment), scenario), by, fromUs()),
-			all() {
-				const { stops, isWhole } = stopsAround(moment, true);
-				return isWhole ? stops.map(stepOf) : null;
-			}
-		};
-		return {
-			...narration,
-			route
-		};
-	}
-	/** At a stop, the sentence is that of the stop. */
-	function withStop(narration, moment) {
-		const here = currentStop(moment);
-		const { steps, at } = narration;
-		const shown = steps[at];
-		const isTold = here?.told === "outcome" ? shown?.kind === "outcome" : here?.told?.atUs === shown?.atUs;
-		if (!shown || !here?.told || isTold && (here.told === "outcome" || shown.kind === "caption")) return narration;
-		const step = here.told === "outcome" ? {
-			...stepOf(here),
-			...outcome$1(moment.frame)
-		} : here.told;
-		return {
-			...narration,
-			steps: steps.with(at, {
-				...step,
-				unnamed: shown.unnamed ?? []
-			})
-		};
-	}
-	function currentStop(moment) {
-		const nowUs = positionUs(moment.frame.atUs, moment.scenario);
-		return stopsAround(moment).stops.find(({ atUs }) => atUs === nowUs);
-	}
-	/** Nothing happens between the end of a typed move and the next one, so all of that time is one stop. */
-	function positionUs(atUs, scenario) {
-		const { fork } = scenario;
-		if (!fork || atUs < fork.atUs) return atUs;
-		const last = movesOf(scenario).moves.findLast((move) => move.typed && move.atUs <= atUs);
-		return Math.min(atUs, last?.typed?.endUs ?? fork.atUs);
-	}
-	function stepOf({ atUs, told }) {
-		return told === null || told === "outcome" ? outcomeAfter({ seq: 0 }, atUs, atUs) : {
-			...told,
-			atUs
-		};
-	}
-	/** Beyond the part of a long run that has been read, its moves stand in for its stops. */
-	function stopTimes(moment) {
-		const { stops, isWhole } = stopsAround(moment);
-		const times = stops.map(({ atUs }) => atUs);
-		if (isWhole) return times;
-		const movesUs = movesOf(moment.scenario).moves.map(({ atUs, typed }) => typed?.endUs ?? atUs);
-		return [
-			...times,
-			...movesUs,
-			moment.frame.scenarioEndUs ?? 0
-		].sort((a, b) => a - b);
-	}
-	/** The stop before the first move, the first stop of each move, and the last stop. A typed move has only its result. */
-	function moveTimes(stopsUs, scenario) {
-		const { moves } = movesOf(scenario);
-		const firstUs = moves[0]?.atUs ?? 0;
-		const times = [stopsUs.findLast((us) => us < firstUs), stopsUs.at(-1)];
-		for (const { atUs, typed } of moves) times.push(typed?.endUs ?? stopsUs.find((us) => us >= atUs));
-		return times.filter((us) => us !== void 0).sort((a, b) => a - b);
-	}
-	function towards(times, by, nowUs) {
-		const atUs = by > 0 ? times.find((us) => us > nowUs) : times.findLast((us) => us < nowUs);
-		if (atUs !== void 0) return {
-			type: "stepChosen",
-			atUs,
-			playing: false
-		};
-		return { type: by > 0 ? "lastStopPassed" : "paused" };
-	}
-	var cache, GRID_EVENTS;
-	var init_route = __esmMin((() => {
-		init_outcome();
-		init_run_moves();
-		init_narration();
-		init_find();
-		cache = /* @__PURE__ */ new WeakMap();
-		/** A long run is read around the nearest multiple of this many events. So the stops at a moment do not depend on the way to it. */
-		GRID_EVENTS = REACH_EVENTS / 2;
-	}));
-	// www/state/stops/moment.ts
-	var moment_exports = /* @__PURE__ */ __exportAll({
-		lastUncaptionedStep: () => lastUncaptionedStep,
-		latestViolation: () => latestViolation,
-		pausedNarration: () => pausedNarration,
-		pausedSentence: () => pausedSentence,
-		withPausedSentence: () => withPausedSentence
-	});
-	/** The narration at the playhead. `builtIn` names a built-in scenario that is unchanged, because some have a narration of their own. */
-	function pausedNarration(session, builtIn, omitsClients = false) {
-		const text = session.text();
-		return knownNarrations(session, [
-			text,
-			session.atUs(),
-			session.seq(),
-			builtIn,
-			omitsClients
-		], () => {
-			const [frame, scenario] = [stageFrame(session, null), session.scenario()];
-			const options = {
-				builtIn,
-				omitsClients,
-				runsOn: true,
-				tellsFailover: true
-			};
-			const builder = new NarrationBuilder(() => Narrator);
-			let narration = builder.build(session, frame, text, options);
-			for (let reads = 1; narration.isReading && reads < MOST_READS; reads++) narration = builder.build(session, frame, text, options);
-			if (frame.atUs > (scenario.fork?.atUs ?? 1e400)) return withMoves(narration, scenario, frame.atUs);
-			return withStop(narration, {
-				session,
-				frame,
-				scenario,
-				text,
-				options,
-				isResting: true
-			});
-		});
-	}
-	/** If the playhead rests, replaces what `shown` has told so far. Only the playground's own stage gets the route from stop to stop. */
-	function withPausedSentence(shown, moment, layout, hasRoute) {
-		const { session, frame, scenario, options, isResting } = moment;
-		const narration = hasRoute ? withRoute(shown, moment) : shown;
-		const isWaiting = layout === "stage" && frame.atUs >= (scenario.fork?.atUs ?? 1e400);
-		if (!isResting || isWaiting) return narration;
-		const { steps, at } = pausedNarration(session, options.builtIn ?? null, options.omitsClients);
-		return {
-			...narration,
-			steps: [...steps.slice(0, at + 1), ...shown.steps.slice(shown.at + 1)],
-			at
-		};
-	}
-	/** The sentence at the playhead. `dismissed` is the violation that the reader has closed. */
-	function pausedSentence(session, ui, builtIn, dismissed) {
-		const frame = stageFrame(session, null);
-		const violation = latestViolation(session, frame);
-		return chooseSentence({
-			frame,
-			ui,
-			narration: pausedNarration(session, builtIn),
-			violation: violation?.seq === dismissed ? null : violation
-		});
-	}
-	/** What the narrator would have said last if the run had no captions. */
-	function lastUncaptionedStep(session) {
-		const frame = stageFrame(session, null);
-		const narrator = new Narrator(session, earlierFrame(session, frame));
-		narrator.tellsCaptions = false;
-		narrator.readOn(frame.atUs);
-		return narrator.steps.at(-1);
-	}
-	function latestViolation(session, frame) {
-		const violation = violationAt(frame);
-		if (violation === null) return null;
-		const context = session.violationContext(violation.seq);
-		const stale = staleAnswerIn(context, new TraceReader(session), session, frame);
-		return {
-			...violation,
-			events: context.events,
-			at: context.events.length - 1,
-			isSteppedThrough: false,
-			stale
-		};
-	}
-	var MOST_READS, knownNarrations;
-	var init_moment = __esmMin((() => {
-		init_trace_reader();
-		init_stale_answer();
-		init_steps();
-		init_violations();
-		init_frames();
-		init_move_narration();
-		init_narration_builder();
-		init_sentence();
-		init_route();
-		/** A busy run is read ahead only this many times, so that pausing stays quick. */
-		MOST_READS = 2;
-		knownNarrations = memo();
-	}));
-	// www/state/stops/load.ts
-	init_lazy();
-	init_preload_helper();
-	var STOPS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_moment(), moment_exports)), void 0, {}.url));
-	// www/state/moment-rule.ts
-	init_appearance();
-	init_scenario();
-	init_caption();
-	init_outcome();
-	init_quorum();
-	init_say_lines();
-	init_formats();
-	init_phrase();
-	init_frames();
-	init_sentence();
-	init_state();
-	/** `null` until `STOPS` has loaded. The run must be known until `atUs`. */
-	function toldAt$1(session, atUs, audience) {
-		const { ui, builtIn = null, dismissed = null } = audience;
-		const moments = STOPS.value;
-		if (!moments) return null;
-		return readAt(session, { atUs }, () => {
-			const said = moments.pausedSentence(session, ui, builtIn, dismissed);
-			const sentence = withAside(worded(said, stageFrame(session, null), ui));
-			if (said.kind !== "caption") return {
-				sentence,
-				rule: ruleAt(session, said, atUs)
-			};
-			return {
-				sentence,
-				rule: ruleOfCaption(session, said, {
-					afterUs: sayLines(session.scenario()).findLast((line) => line.atUs < (said.atUs ?? atUs))?.atUs ?? -1,
-					atUs
-				}, ui)
-			};
-		});
-	}
-	/**
-	* The rule behind an author's caption that is shown at `atUs`. It stands for what has happened since `afterUs`. While timers run, nothing says what it
-	* is about. Then it gets the rule of the last event, and only if it names a server or a write that this rule names too.
-	*/
-	function ruleOfCaption(session, caption, { afterUs, atUs }, ui) {
-		const scenario = session.scenario();
-		if (beginsWithSteps(scenario) || atUs > (scenario.fork?.atUs ?? 1e400)) return ruleAt(session, {
-			...caption,
-			kind: "caption"
-		}, atUs);
-		return readAt(session, { atUs }, () => {
-			const frame = stageFrame(session, null);
-			const step = STOPS.value?.lastUncaptionedStep(session);
-			const candidates = [step && step.atUs > afterUs ? ruleAt(session, step, atUs) : null, ruleAt(session, {
-				...outcome$1(frame),
-				kind: "outcome"
-			}, atUs)];
-			const leader = leaderOf(frame);
-			if (leader) {
-				const pointer = {
-					about: "open-entry",
-					atUs,
-					server: leader.id,
-					entry: leader.lastIndex
-				};
-				const fact = ruleOfPointer(session, pointer);
-				if (fact?.kind === "old-term") candidates.push({
-					fact,
-					pointer
-				});
-			}
-			return candidates.find((found) => found && sharesName(captionText(ui, caption), found.fact, ui)) ?? null;
-		});
-	}
-	function sharesName(text, fact, ui) {
-		const subjects = ["entry" in fact ? fact.entry.name : "", ruleBehind(fact).clause];
-		const words = new Set(text.split(/[\s,.:;’'()，。：、（）]+/));
-		return rendered(subjects, vocabularyOf(ui), true).some((run) => (run.value?.type === "server" || run.value?.type === "command") && words.has(run.text));
-	}
-	/** The value of the field `rule`. `null` says that the caption has no rule. */
-	var RULE_POINTER = {
-		expected: "“none”, or an event such as “commit 412.5ms entry 3”",
-		read(text) {
-			if (text.trim() === "none") return null;
-			const [, word, time = "", server, entry, op] = /^(\S+) (\S+)(?: (S\d{1,3}))?(?: entry (\d{1,9}))?(?: op (\d{1,9}))?$/.exec(text.trim()) ?? [];
-			const [about, atUs] = [POINTED_SUBJECTS.find((one) => one === word), TIME.read(time)];
-			if (!about || atUs === void 0) return void 0;
-			return {
-				about,
-				atUs,
-				...server && { server },
-				...entry && { entry: Number(entry) },
-				...op && { op: Number(op) }
-			};
-		},
-		write(pointer) {
-			if (pointer === null) return "none";
-			const { about, atUs, server, entry, op } = pointer;
-			const words = [about, TIME.write(atUs)];
-			if (server) words.push(server);
-			if (entry !== void 0) words.push(`entry ${entry}`);
-			if (op !== void 0) words.push(`op ${op}`);
-			return words.join(" ");
-		}
-	};
-	// www/pictures/analysis/lines.ts
+	// www/features/figures/pictures/analysis/lines.ts
 	init_lit_html();
 	init_appearance();
 	init_text_direction();
@@ -43957,10 +44027,10 @@ ${[...lines, ...below].join("\n")}
 		return T`<div class="findings story-analysis" role="group" aria-label=${labelOf$1(ui, "Analysis")}>
     <small>${labelOf$1(ui, "After the last panel:")}</small>${first}${rest}</div>`;
 	}
-	// www/scenario/answer-url.ts
+	// www/run/scenario/answer-url.ts
 	/** Relative to the playground's own page. Embeds and the single-file page have no such pages. */
 	var answerUrl = (slug) => `questions/${slug}.html`;
-	// www/pictures/analysis/rule.ts
+	// www/features/figures/pictures/analysis/rule.ts
 	init_lit_html();
 	init_appearance();
 	function shownRule(fact, ui) {
@@ -43976,7 +44046,7 @@ ${[...lines, ...below].join("\n")}
 		const link = T`<a href=${home + answerUrl(rule.slug)}>${labelOf$1(ui, "Why this rule?")}</a>`;
 		return T`<p class="finding-rule"><b>${labelOf$1(ui, "Rule")}</b> ${rule.text} ${home ? link : A$1}</p>`;
 	}
-	// www/pictures/analysis/sentence.ts
+	// www/features/figures/pictures/analysis/sentence.ts
 	init_lit_html();
 	init_text_direction();
 	init_caption();
@@ -43998,11 +44068,11 @@ ${[...lines, ...below].join("\n")}
 		if (label) return T`<p class="finding-sentence"><span class="finding-label">${label}</span> <q dir=${dirOf(text)}>${text}</q></p>`;
 		return T`<p class="finding-sentence" dir=${dirOf(text)}>${colouredHtml(text, colours)}</p>`;
 	}
-	// www/pictures/analysis/answer.ts
+	// www/features/figures/pictures/analysis/answer.ts
 	init_lit_html();
-	init_appearance();
 	init_scenario();
 	init_sliced();
+	init_appearance();
 	init_caption();
 	init_format();
 	init_fields();
@@ -44100,7 +44170,7 @@ ${[...lines, ...below].join("\n")}
 	function chosenLines({ session, scene, stills }, all, moment, ui) {
 		if (!scene.answers?.length || all.length === 0) return [];
 		if (!scene.isBrief) return (scene.isPointed ? linesOf$1(analysisAt(session, moment), ui) : all).filter(({ id }) => scene.answers?.includes(id));
-		const chosen = inOrder$1(briefLinesAt(session, moment, ui), scene.answers);
+		const chosen = inOrder(briefLinesAt(session, moment, ui), scene.answers);
 		const lastLine = chosen.at(-1);
 		const caveat = stills.length > 0 ? caveatUntil(session.scenario(), moment.atUs, ui) : "";
 		if (lastLine && caveat) chosen.splice(-1, 1, {
@@ -44161,9 +44231,9 @@ ${[...lines, ...below].join("\n")}
       <text class="readout-label" x=${x + GAP} y=${y - 1}>${fitted([label], width - x - GAP, FONT_SIZE$1.label - 1)}</text>`;
 		});
 	}
-	// www/state/figure/write-costs.ts
-	init_transmission();
+	// www/features/figures/state/write-costs.ts
 	init_sliced();
+	init_transmission();
 	init_operation();
 	/** Reading this many events takes a few milliseconds. */
 	var EVENTS_PER_STEP = 1024;
@@ -44226,9 +44296,9 @@ ${[...lines, ...below].join("\n")}
 		}
 	};
 	var carries = ({ body }, command) => body.type === "AppendEntries" && body.entries.some(({ payload }) => payload.type === "command" && payload.text === command);
-	// www/state/figure/readouts.ts
-	init_appearance();
+	// www/features/figures/state/readouts.ts
 	init_sliced();
+	init_appearance();
 	init_format();
 	init_quorum();
 	var UNKNOWN = "–";
@@ -44270,11 +44340,11 @@ ${[...lines, ...below].join("\n")}
 			label: labelOf$1(ui, messages === 1 ? "message per write" : "messages per write")
 		};
 	}
-	// www/state/figure/verdict.ts
+	// www/features/figures/state/verdict.ts
+	init_phrase();
 	init_appearance();
 	init_format();
 	init_quorum();
-	init_phrase();
 	/** A story with a load has hundreds of writes. */
 	var MOST_ROWS = 5;
 	var MOST_LISTED = 4;
@@ -44326,7 +44396,9 @@ ${[...lines, ...below].join("\n")}
 			isAnyDown: frame.servers.some(({ up }) => !up)
 		};
 	}
-	// www/translations/former-results.ts
+	// www/base/translations/former-results.ts
+	init_view_details();
+	init_moment();
 	/** The earlier wording of a label, whose values come first in the new one. Published figures use it as a key. Later rows build on earlier ones. */
 	var FORMER_RESULT_LABELS = {
 		"*# is not written yet,* and # is still trying.": "*# will not be written,* unless #’s retry succeeds.",
@@ -44394,7 +44466,7 @@ ${[...lines, ...below].join("\n")}
 	};
 	/** Labels that no picture says any more. A published figure that replaces one is still valid. */
 	var RETIRED_LABELS = ["*# came back with a higher term, so # stepped down.*", "Election timeouts had raised that term to #."];
-	// www/translations/analysis.ts
+	// www/base/translations/analysis.ts
 	var ANALYSIS_LABELS = {
 		Analysis: "分析",
 		"Next leader": "下一任 Leader",
@@ -44557,7 +44629,7 @@ ${[...lines, ...below].join("\n")}
 		"ReadIndex reads are never stale, but they wait for a leader that a majority confirms.": "ReadIndex 读不会返回旧值，但要等到有 Leader 得到多数派的确认。",
 		"ReadIndex reads are not affected.": "ReadIndex 读不受影响。"
 	};
-	// www/translations/controls.ts
+	// www/base/translations/controls.ts
 	var CONTROL_LABELS = {
 		"Longest timeout": "最长超时",
 		"#, at most": "#上限",
@@ -44581,7 +44653,7 @@ ${[...lines, ...below].join("\n")}
 		"messages per write": "条消息（每次写入）",
 		"write latency": "写入延迟"
 	};
-	// www/translations/flow.ts
+	// www/base/translations/flow.ts
 	var FLOW_LABELS = {
 		"Message flow": "消息流",
 		"still the leader?": "仍是 Leader？",
@@ -44643,7 +44715,7 @@ ${[...lines, ...below].join("\n")}
 		"1 more write": "另有 1 次写入",
 		"1 more read": "另有 1 次读取"
 	};
-	// www/translations/settings.ts
+	// www/base/translations/settings.ts
 	var SETTING_LABELS = {
 		"election-timeout": "选举超时",
 		"max-entries": "每条消息的条目数",
@@ -44705,7 +44777,7 @@ ${[...lines, ...below].join("\n")}
 		unlimited: "不限",
 		rule: "规则"
 	};
-	// www/translations/story.ts
+	// www/base/translations/story.ts
 	var STORY_LABELS = {
 		"let it run": "继续运行",
 		"wait # without elections": "等待 #，期间不发起选举",
@@ -44992,7 +45064,7 @@ ${[...lines, ...below].join("\n")}
 		"The height of a wedge is the time left on an #.": "楔形的高度表示#的剩余时间。",
 		"election timer": "选举计时器"
 	};
-	// www/translations/labels.ts
+	// www/base/translations/labels.ts
 	var CHINESE$1 = {
 		"#, #": "#，#",
 		"#: #": "#：#",
@@ -45439,7 +45511,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return labels;
 	}
-	// www/translations/moves.ts
+	// www/base/translations/moves.ts
 	var MOVE_LABELS = {
 		Moves: "操作",
 		Start: "开始",
@@ -45627,7 +45699,7 @@ ${[...lines, ...below].join("\n")}
 		"that move would make the run too long": "这一步会使运行过长",
 		"that move is possible only while time runs": "这一步只能在时间流动时执行"
 	};
-	// www/translations/puzzles.ts
+	// www/base/translations/puzzles.ts
 	var PUZZLE_LABELS = {
 		"then #": "然后，#",
 		"it is not true that #": "以下不成立：#",
@@ -46346,7 +46418,7 @@ ${[...lines, ...below].join("\n")}
 			Uncertain: "“不确定”回复"
 		}
 	};
-	// www/translations/rules.ts
+	// www/base/translations/rules.ts
 	var RULE_LABELS = {
 		"A candidate needs votes from a majority (#) to become the leader: #": "Candidate 要获得多数派（#）的选票才能成为 Leader：#",
 		"in term #, # got its own vote and #": "在任期 #，# 得到了自己的一票和 #",
@@ -46415,7 +46487,7 @@ ${[...lines, ...below].join("\n")}
 		"entry #": "条目 #",
 		"del #": "删除 #"
 	};
-	// www/state/figure/wording.ts
+	// www/stage/state/wording.ts
 	var wording_exports = /* @__PURE__ */ __exportAll({
 		allInChinese: () => allInChinese,
 		isKnownLabel: () => isKnownLabel,
@@ -46424,9 +46496,9 @@ ${[...lines, ...below].join("\n")}
 		stepWording: () => stepWording
 	});
 	init_scenario();
-	init_setting_text();
-	init_settings$2();
 	init_phrase();
+	init_settings$2();
+	init_setting_text();
 	var CHINESE = Object.assign({}, MOVE_LABELS, PUZZLE_LABELS, ...Object.values(RESULT_LABELS));
 	/** The sentences about rules are translated too, but their labels are no keys of `labels=`. */
 	var WITH_RULES = {
@@ -46464,15 +46536,13 @@ ${[...lines, ...below].join("\n")}
 			opening: plainText(rendered(opening, { labels }))
 		};
 	}
-	// www/export/headless/figure.ts
+	// www/embed/headless/figure.ts
 	init_layout();
 	init_show();
 	init_steps();
 	init_scene();
 	init_narration_builder();
 	init_own_narration();
-	init_moment();
-	init_view_details();
 	init_view_details_code();
 	VIEW_DETAILS.value = view_details_exports;
 	STOPS.value = moment_exports;
@@ -46526,7 +46596,7 @@ ${[...lines, ...below].join("\n")}
 			scene
 		};
 	}
-	/** What `state/view-model.ts` builds for a paused stage. */
+	/** What `stage/state/view-model.ts` builds for a paused stage. */
 	function toldMoment(session, scene, ui) {
 		const logCount = 14;
 		const frame = session.frame(scene.logFrom ?? 0, 15);
@@ -46545,7 +46615,7 @@ ${[...lines, ...below].join("\n")}
 			violation: latestViolation(session, frame)
 		};
 	}
-	// www/export/headless/main.ts
+	// www/embed/headless/main.ts
 	init_large_clusters();
 	init_layout();
 	init_message_rows();
@@ -46570,7 +46640,8 @@ ${[...lines, ...below].join("\n")}
 		return withTextOfRun(pictureOf(ask, session, request), session, fields);
 	}
 	function pictureOf(ask, session, request) {
-		const { view, theme, window, width, height, marksMoment, scene = {}, chart, isLive } = request;
+		const { view, window, width, height, marksMoment, scene = {}, chart, isLive } = request;
+		const theme = request.theme ?? (isLive ? "light" : "both");
 		const { stated } = readScene(new Map(Object.entries(scene)), session.scenario().names);
 		const renderer = new CaptionRenderer(theme, new HeadlessCanvas(), stated);
 		const frame = stateWithMessages(session);
@@ -46630,7 +46701,7 @@ ${[...lines, ...below].join("\n")}
 			timeline: sizeFor(timeline, timeline.height)
 		}, frame);
 	}
-	/** Asks the engine for what `state/view-model.ts` asks for. */
+	/** Asks the engine for what `stage/state/view-model.ts` asks for. */
 	function dataOf(session, window, size, { selection = null, logFrom = null }) {
 		const logCount = detailedColumns(size.logs, drawnCount(session.frame(0, 1)));
 		const frame = session.frame(logFrom ?? 0, logCount + 1);
@@ -46659,7 +46730,7 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}
-	// www/state/figure/annotation-warnings.ts
+	// www/features/figures/state/annotation-warnings.ts
 	init_scene();
 	function annotationWarnings(text, scenario, scene) {
 		if (!isFigure(scene)) return [];
@@ -46805,11 +46876,11 @@ ${[...lines, ...below].join("\n")}
 		"wide-area",
 		"write-reappears"
 	];
-	// www/scenario/answer-list.ts
+	// www/run/scenario/answer-list.ts
 	var isAnswer = (slug) => answer_slugs_default.includes(slug);
-	// www/state/figure/ineffective-fields.ts
-	init_show();
+	// www/features/figures/state/ineffective-fields.ts
 	init_scenario();
+	init_show();
 	init_format();
 	init_fields();
 	init_formats();
@@ -46964,7 +47035,7 @@ ${[...lines, ...below].join("\n")}
 			if (missing) yield [name, `“${name}” refers to ${missing}, which this scenario does not have.`];
 		}
 	}
-	// www/state/figure/field-warnings.ts
+	// www/features/figures/state/field-warnings.ts
 	init_scene();
 	/** What Quarto, HTML and others call our fields. */
 	var SYNONYMS = /* @__PURE__ */ new Map([
@@ -47034,7 +47105,7 @@ ${[...lines, ...below].join("\n")}
 		if (!meant?.field || !meant.hasColon && meant.value !== "") return void 0;
 		return `This is a comment. To set the field, write “#| ${rest.trim()}” on a line of its own.`;
 	}
-	// www/export/headless/read-figure.ts
+	// www/embed/headless/read-figure.ts
 	init_fields();
 	init_formats();
 	init_scene();
@@ -47088,7 +47159,7 @@ ${[...lines, ...below].join("\n")}
 			errors: [...errors, ...otherModes(stated)],
 			fields: stated,
 			view: view && Object.hasOwn(EXPORTED_VIEWS, view) ? view : "stage",
-			theme: theme === "light" || theme === "dark" ? theme : "both",
+			theme: theme === "page" ? "both" : theme ?? null,
 			atUs: atUs === AT_END ? null : atUs,
 			isAtEnd: atUs === AT_END,
 			clip,
@@ -47121,23 +47192,23 @@ ${[...lines, ...below].join("\n")}
 		if (fields.get("view") === "stage") fields.delete("view");
 		return fields;
 	}
-	// www/style/arrangement.css?inline
+	// www/base/style/arrangement.css?inline
 	var arrangement_default = ":host {\n  all: initial;\n  visibility: inherit;\n  height: 580px;\n  font: var(--size) / 1.4 var(--font);\n  font-variant-numeric: tabular-nums;\n  color: var(--ink);\n  background: var(--page);\n  -webkit-text-size-adjust: 100%;\n  -moz-text-size-adjust: 100%;\n  text-size-adjust: 100%;\n  display: block;\n  container-type: inline-size;\n}\n\n:host([hidden]) {\n  display: none;\n}\n\n*, :before, :after {\n  box-sizing: border-box;\n}\n\nh1, h2, h3, p, ul, ol, dl, dd, pre {\n  margin: 0;\n  padding: 0;\n}\n\nul, ol {\n  list-style: none;\n}\n\n.root, .page {\n  height: 100%;\n}\n\n.work-progress {\n  z-index: 1;\n  width: 100%;\n  height: 8px;\n  accent-color: var(--accent);\n  flex: none;\n  margin-bottom: -8px;\n  display: block;\n  position: relative;\n}\n\n.root:focus-visible {\n  outline: none;\n}\n\n.page {\n  flex-direction: column;\n  display: flex;\n  position: relative;\n  overflow: hidden;\n}\n\n.page.centred {\n  justify-content: center;\n  align-items: center;\n  padding: 16px;\n}\n\n.bar {\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 8px;\n  min-width: 0;\n  padding: 8px 14px;\n  display: flex;\n}\n\n@container (width >= 1700px) {\n  .bar {\n    gap: 12px;\n  }\n}\n\n.bar h1 {\n  letter-spacing: -.01em;\n  flex: none;\n  font-size: 15px;\n  font-weight: 700;\n}\n\n.spring {\n  flex: 1 1 0;\n}\n\n.narrow > .bar {\n  border-bottom: 1px solid var(--line);\n  gap: 3px;\n}\n\n.narrow .bar {\n  padding: 8px 12px;\n}\n\n.narrow > .bar > .tool {\n  width: auto;\n  min-width: min(34px, 9.4cqw);\n  padding: 0 5px;\n}\n\n.card {\n  background: var(--card);\n  border: 1px solid var(--line);\n  border-radius: var(--radius);\n  min-width: 0;\n  min-height: 0;\n  box-shadow: var(--shade);\n  flex-direction: column;\n  display: flex;\n  position: relative;\n}\n\nh2 {\n  color: var(--ink-soft);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.drawing {\n  flex: 1 1 0;\n  min-width: 0;\n  min-height: 0;\n  margin: 0 10px 8px;\n  position: relative;\n  overflow: hidden;\n}\n\n.drawing > svg {\n  position: absolute;\n  inset: 0;\n}\n\n.medium .bar {\n  padding: 6px 12px;\n}\n\n.medium .drawing, .narrow .drawing {\n  margin: 0 6px 6px;\n}\n\n.trouble {\n  gap: 12px;\n  max-width: 560px;\n  padding: 20px 24px;\n}\n\n.trouble h2 {\n  color: var(--ink);\n  font-size: 18px;\n}\n\n.trouble pre {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  max-height: 160px;\n  padding: 8px 10px;\n  overflow: auto;\n}\n\n.trouble .button {\n  align-self: flex-start;\n}\n\n.visually-hidden {\n  clip-path: inset(50%);\n  white-space: nowrap;\n  width: 1px;\n  height: 1px;\n  margin: -1px;\n  position: absolute;\n  overflow: hidden;\n}\n\n:focus-visible {\n  outline: 2px solid var(--accent);\n  outline-offset: 2px;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .button, .tool, .tabs button {\n    transition: background-color .12s;\n  }\n}\n\nh3 {\n  font-size: var(--size-small);\n  color: var(--ink-soft);\n}\n\n.pad {\n  padding: 6px 14px 12px;\n}\n";
-	// www/style/controls.css?inline
+	// www/base/style/controls.css?inline
 	var controls_default = "button, input, select, textarea {\n  font: inherit;\n  color: inherit;\n}\n\n@supports (background: -webkit-named-image(i)) {\n  select {\n    appearance: none;\n    background-image: conic-gradient(from -45deg at bottom, currentColor 25%, transparent 0) !important;\n    background-position: right 8px center !important;\n    background-repeat: no-repeat !important;\n    background-size: 10px 5px !important;\n    padding-right: 22px !important;\n  }\n}\n\nbutton {\n  cursor: pointer;\n}\n\nbutton:disabled {\n  cursor: default;\n}\n\n.mono {\n  font-family: var(--mono);\n  font-size: .93em;\n}\n\n.soft {\n  color: var(--ink-soft);\n}\n\n.icon {\n  fill: currentColor;\n  width: 16px;\n  height: 16px;\n  display: block;\n}\n\n.icon .stroke {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.8px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.button, .tool {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  color: var(--ink);\n  border: 0;\n  flex: none;\n}\n\n.button:hover:not(:disabled), .tool:hover:not([aria-disabled=\"true\"]) {\n  background: var(--quiet-hover);\n}\n\n.button:disabled, .tool[aria-disabled=\"true\"] {\n  color: var(--ink-faint);\n  opacity: .55;\n}\n\n.button {\n  min-height: 30px;\n  padding: 3px 12px;\n}\n\na.button {\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.button.danger:not(:disabled) {\n  color: var(--warn);\n}\n\n.button.danger:hover:not(:disabled) {\n  background: var(--warn-soft);\n}\n\n.tool {\n  justify-content: center;\n  align-items: center;\n  gap: 5px;\n  min-width: 34px;\n  height: 34px;\n  padding: 0 8px;\n  font-weight: 600;\n  display: inline-flex;\n}\n\n.tool.small {\n  min-width: 28px;\n  height: 28px;\n  color: var(--ink-soft);\n  background: none;\n  padding: 0 5px;\n}\n\n.narrow .tool {\n  min-width: min(40px, 10.4cqw);\n  height: 40px;\n}\n\n.narrow .tool.small {\n  min-width: 34px;\n  height: 34px;\n}\n\n.link {\n  color: var(--accent);\n  text-align: left;\n  text-decoration: underline;\n  -webkit-text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-underline-offset: 2px;\n  background: none;\n  border: 0;\n  padding: 0;\n}\n\n.link:hover {\n  text-decoration-color: currentColor;\n}\n\n.picker, .speed-list, .field {\n  border: 1px solid var(--line-strong);\n  border-radius: var(--radius-small);\n  background: var(--card);\n  min-width: 0;\n  min-height: 30px;\n  padding: 3px 8px;\n}\n\n.picker {\n  background: var(--quiet);\n  text-overflow: ellipsis;\n  border-color: #0000;\n  flex: 0 360px;\n  width: 100%;\n  min-width: 60px;\n  height: 34px;\n}\n\n.narrow .picker {\n  height: 40px;\n}\n\n.speed-list {\n  background: var(--quiet);\n  border-color: #0000;\n  flex: none;\n  height: 34px;\n}\n\n.narrow .speed-list {\n  height: 40px;\n  padding: 3px 4px;\n}\n\n.medium > .bar {\n  gap: 4px;\n}\n\n.medium > .bar > .speed-list {\n  width: 78px;\n  padding: 3px 4px;\n}\n\n.medium > .bar .tool {\n  min-width: 32px;\n  padding: 0 6px;\n}\n\ninput[type=\"range\"] {\n  accent-color: var(--accent);\n  min-width: 0;\n}\n\n@media (forced-colors: active) {\n  .button, .tool, .switch, .chip {\n    border: 1px solid;\n  }\n\n  button:is([aria-pressed=\"true\"], [aria-selected=\"true\"], [aria-checked=\"true\"], [aria-current]) {\n    forced-color-adjust: none;\n  }\n\n  .switch:before {\n    background: buttontext;\n  }\n}\n\n.button.small {\n  min-height: 26px;\n  font-size: var(--size-small);\n  padding: 2px 9px;\n}\n\n.button.primary {\n  background: var(--main);\n  color: var(--on-accent);\n}\n\n.button.primary:hover:not(:disabled) {\n  background: color-mix(in srgb, var(--main) 88%, var(--ink-faint));\n}\n\n.tool[aria-pressed=\"true\"] {\n  background: var(--accent-soft);\n  color: var(--accent);\n}\n\nkbd {\n  border: 1px solid var(--line-strong);\n  min-width: 24px;\n  font: inherit;\n  font-size: var(--size-small);\n  text-align: center;\n  border-bottom-width: 2px;\n  border-radius: 5px;\n  padding: 1px 6px;\n  display: inline-block;\n}\n\n.aside {\n  font-size: var(--size-small);\n}\n\n.titled {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n";
-	// www/style/events.css?inline
+	// www/stage/style/events.css?inline
 	var events_default = ".events {\n  contain: strict;\n  flex: 1 1 0;\n  min-height: 0;\n  margin-top: 6px;\n  padding: 0 6px 8px;\n}\n\n.events.playing {\n  flex-direction: column;\n  justify-content: flex-end;\n  display: flex;\n  overflow: hidden;\n}\n\n.event > button, .branch, .stale-read {\n  border-radius: var(--radius-small);\n  text-align: left;\n  overflow-wrap: anywhere;\n  background: none;\n  border: 0;\n  padding: 4px 8px;\n}\n\n.event > button:hover, .branch:hover, .stale-read:hover {\n  background: var(--quiet);\n}\n\n.event > button, .stale-read, .because li {\n  grid-template-columns: 74px minmax(0, 1fr);\n  gap: 8px;\n  width: 100%;\n  display: grid;\n}\n\n:is(.event, .because, .stale-read) .when {\n  color: var(--ink-faint);\n  font-size: var(--size-small);\n  text-align: right;\n  line-height: 19px;\n}\n\n.why, .event .why {\n  color: var(--ink-soft);\n}\n\n.event .why {\n  font-size: var(--size-small);\n  display: block;\n}\n\n.event.current > button {\n  background: var(--accent-soft);\n}\n\n.event.current .when {\n  color: var(--ink-soft);\n}\n\n:is(.blame, .fall b) .icon {\n  vertical-align: -3px;\n  display: inline-block;\n}\n\n.event.future .what {\n  color: var(--ink-soft);\n}\n\n.short .event:not(.current) [aria-pressed=\"false\"] .why, .event.future .why {\n  display: none;\n}\n\n.event.guilty > button {\n  background: var(--bad-soft);\n}\n\n.event .blame {\n  color: var(--bad);\n}\n\n.event > button[aria-pressed=\"true\"] {\n  box-shadow: inset 0 0 0 1.5px var(--accent);\n}\n\n.because {\n  font-size: var(--size-small);\n  padding: 4px 8px 8px;\n}\n\n.because p {\n  margin-left: 82px;\n}\n\n.because li {\n  margin-top: 3px;\n}\n\n.extend {\n  text-align: center;\n  width: 100%;\n  font-size: var(--size-small);\n  padding: 6px;\n  display: block;\n}\n";
-	// www/style/inspector.css?inline
+	// www/stage/style/inspector.css?inline
 	var inspector_default = ".inspect-title {\n  font-size: var(--size-large);\n  color: var(--ink);\n}\n\n.inspect-facts {\n  grid-template-columns: fit-content(55%) minmax(0, 1fr);\n  gap: 4px 14px;\n  display: grid;\n}\n\n.inspect-facts dt {\n  color: var(--ink-soft);\n}\n\n.inspect-facts dd {\n  overflow-wrap: anywhere;\n}\n\n.inspect-facts .chip {\n  padding: 0 8px;\n}\n\n.inspect-table {\n  border-collapse: collapse;\n  font-size: var(--size-small);\n}\n\n.inspect-table :is(th, td) {\n  text-align: left;\n  padding: 2px 10px 2px 0;\n  font-weight: 400;\n}\n\n.inspect-table thead th {\n  color: var(--ink-soft);\n}\n\n.inspect-answer {\n  border-left: 3px solid var(--accent);\n  border-radius: var(--radius-small);\n  background: var(--accent-soft);\n  flex-direction: column;\n  gap: 3px;\n  padding: 8px 12px;\n  display: flex;\n}\n\n.inspect-answer h3 {\n  color: var(--ink);\n}\n";
-	// www/style/panels.css?inline
+	// www/stage/style/panels.css?inline
 	var panels_default = ".panel {\n  flex-direction: column;\n  flex: 1 1 0;\n  gap: 10px;\n  min-height: 0;\n  padding: 12px 14px 14px;\n  display: flex;\n}\n\n:is(.field:user-invalid, .field[aria-invalid=\"true\"]) {\n  border-color: var(--bad);\n}\n\n.field-error {\n  color: var(--bad);\n  overflow-wrap: anywhere;\n  grid-column: 1 / -1;\n}\n\n.obstacle {\n  color: var(--ink);\n}\n\n.chip {\n  background: var(--term, var(--quiet));\n  min-width: 30px;\n  color: var(--on-term, var(--ink));\n  text-align: center;\n  border: 0;\n  border-radius: 12px;\n  padding: 2px 8px;\n  font-weight: 650;\n  display: inline-block;\n}\n\n.chip.toggle {\n  background: var(--card);\n  min-width: 38px;\n  min-height: 30px;\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  border-radius: 15px;\n}\n\n.chip.toggle[aria-pressed=\"true\"] {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.chips, .buttons {\n  flex-wrap: wrap;\n  gap: 6px;\n  display: flex;\n}\n\n.segments {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  display: flex;\n}\n\n.segments button {\n  border-radius: var(--radius-small);\n  min-height: 26px;\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  background: none;\n  border: 0;\n  padding: 2px 8px;\n}\n\n:is(.segments, .tools) [aria-pressed=\"true\"] {\n  background: var(--card);\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  color: var(--ink);\n}\n";
-	// www/style/toolbar.css?inline
+	// www/stage/style/toolbar.css?inline
 	var toolbar_default = ".clock {\n  width: 11ch;\n  height: 1.4em;\n  font-family: var(--mono);\n  text-align: right;\n  white-space: nowrap;\n  flex: none;\n  position: relative;\n}\n\n.clock > span {\n  contain: strict;\n  position: absolute;\n  inset: 0;\n}\n\n.medium .clock, .narrow .clock {\n  font-size: 12.5px;\n}\n\n.tabs {\n  flex: none;\n  gap: 2px;\n  min-width: 0;\n  display: flex;\n}\n\n.tabs button {\n  min-width: 0;\n  min-height: 28px;\n  color: var(--ink-soft);\n  white-space: nowrap;\n  background: none;\n  border: 0;\n  border-radius: 14px;\n  flex: 0 auto;\n  padding: 3px 9px;\n  font-size: 12.5px;\n}\n\n.narrow .tabs button {\n  border-radius: 18px;\n  flex: auto;\n  min-height: 36px;\n  padding: 3px clamp(1px, 10cqw - 34px, 5px);\n}\n\n.medium .tabs button {\n  padding: 3px 8px;\n}\n\n.tabs button:hover {\n  background: var(--quiet);\n}\n\n.tabs button[aria-selected=\"true\"] {\n  background: var(--ink);\n  color: var(--card);\n}\n\n.row {\n  align-items: center;\n  gap: 6px;\n  display: flex;\n}\n\n.row > .button {\n  justify-content: center;\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.fill > .tabs {\n  padding: 2px 10px 0;\n}\n\n.fill > .tabs button[aria-selected=\"true\"] {\n  background: var(--quiet-hover);\n  color: var(--ink);\n}\n\n.row.wrap {\n  flex-wrap: wrap;\n}\n\n.row.wrap:empty {\n  display: none;\n}\n\n.card-head {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  min-height: 38px;\n  padding: 6px 14px 0;\n  display: flex;\n}\n\n.drawing:is([data-picture=\"space-time\"], [data-picture=\"logs\"]) {\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.fill {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.scroll {\n  overscroll-behavior: contain;\n  scrollbar-width: thin;\n  scrollbar-color: var(--line-strong) transparent;\n  overflow: hidden auto;\n}\n\n.medium .card-head {\n  min-height: 34px;\n  padding: 4px 10px 0;\n}\n\n.scroll:focus-visible {\n  outline-offset: -2px;\n}\n\n.notice {\n  border-radius: var(--radius-small);\n  background: var(--accent-soft);\n  flex-direction: column;\n  gap: 8px;\n  padding: 10px 12px;\n  display: flex;\n}\n";
-	// www/style/violations.css?inline
+	// www/stage/style/violations.css?inline
 	var violations_default = ".fall {\n  border-left: 3px solid var(--bad);\n  border-radius: var(--radius-small);\n  background: var(--bad-soft);\n  flex-wrap: wrap;\n  flex: 100%;\n  align-items: center;\n  gap: 4px 16px;\n  padding: 5px 6px 5px 12px;\n  display: flex;\n}\n\n.fall p {\n  flex: 340px;\n}\n\n.fall b {\n  color: var(--bad);\n}\n\n.fall .when {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n}\n\n.fall .row {\n  flex-wrap: wrap;\n}\n\n.narrow .fall :is(.when, .check) {\n  display: none;\n}\n\n.narrow .fall {\n  flex: none;\n}\n\n.fall .count {\n  font-size: var(--size-small);\n  white-space: nowrap;\n}\n\n.verdict-properties {\n  flex-direction: column;\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties li {\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.verdict-properties li.good > .icon {\n  color: var(--good);\n}\n\n.verdict-properties li.bad :is(.icon, .verdict-word) {\n  color: var(--bad);\n}\n\n.check {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.troubles li {\n  flex-direction: column;\n  gap: 6px;\n}\n\n.troubles .row {\n  flex-wrap: wrap;\n  gap: 4px 12px;\n}\n\n:is(.troubles, .remedies) code {\n  display: inline-block;\n}\n\n.remedies {\n  flex-direction: column;\n  gap: 12px;\n  display: flex;\n}\n\n.remedies li {\n  flex-wrap: wrap;\n  justify-content: space-between;\n  align-items: center;\n  gap: 4px 12px;\n  display: flex;\n}\n\n.remedies span {\n  flex: 100%;\n}\n";
-	// www/pages/judge/recording.css?inline
+	// www/tools/judge/recording.css?inline
 	var recording_default = ":host {\n  inset: var(--bar-height, 0) 0 0;\n  scrollbar-color: var(--line-strong) transparent;\n  height: auto;\n  position: fixed;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.stage-controls {\n  flex: none;\n  gap: 4px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 32px;\n  margin: 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall.open {\n  border-color: var(--warn);\n  background: var(--warn-soft);\n}\n\n.fall.open b {\n  color: var(--warn);\n}\n\n.recording .fall p {\n  overflow-wrap: anywhere;\n  min-width: 0;\n}\n\n.recording .fall .question {\n  flex: 100%;\n}\n\n.question .button {\n  min-width: 44px;\n}\n\n.quoted.output {\n  word-break: normal;\n  tab-size: 2;\n  margin: 0;\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.recording .on-disk {\n  display: none;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.message-label {\n  pointer-events: none;\n}\n\n.message-label rect {\n  fill: var(--card);\n  opacity: .9;\n}\n\n.message-label circle {\n  fill: var(--term);\n}\n\n.message-label text {\n  font: 10px var(--mono);\n  text-anchor: middle;\n  fill: var(--term-text);\n}\n\n.message-label.chosen :is(circle, text) {\n  fill: var(--accent);\n  font-weight: 700;\n}\n";
-	// www/pages/judge/styles.ts
+	// www/tools/judge/styles.ts
 	/** These styles, and more. */
 	function recordingSheet(more = "") {
 		const sheet = new CSSStyleSheet();
@@ -47151,7 +47222,7 @@ ${[...lines, ...below].join("\n")}
 			events_default
 		];
 		const diagrams = [
-			cluster_default,
+			cluster_default$1,
 			logs_default,
 			space_time_default$1,
 			picture_default,
@@ -47168,7 +47239,20 @@ ${[...lines, ...below].join("\n")}
 		].join("\n"));
 		return sheet;
 	}
-	// www/keyboard/shortcut-key.ts
+	// www/base/browser/once-per-frame.ts
+	/** Draws once before the next frame, however often it is asked to. Reports can arrive faster than the screen shows them. */
+	function oncePerFrame(draw) {
+		let isRequested = false;
+		return () => {
+			if (isRequested) return;
+			isRequested = true;
+			requestAnimationFrame(() => {
+				isRequested = false;
+				draw();
+			});
+		};
+	}
+	// www/base/browser/shortcut-key.ts
 	/** A letter, a vowel sign or a digit of a script other than Latin. */
 	var OTHER_SCRIPT = /^(?![\d\p{sc=Latin}])[\p{L}\p{M}\p{Nd}]/u;
 	var PUNCTUATION = {
@@ -47187,7 +47271,21 @@ ${[...lines, ...below].join("\n")}
 		if (!/^[a-z]$/i.test(latin)) return latin;
 		return shiftKey ? latin.toUpperCase() : latin.toLowerCase();
 	}
-	// www/panels/copy-text.ts
+	// www/base/browser/translation.ts
+	/** Scenario text, commands and keys, and the pictures with their names. A `font` element in an SVG would be invisible. */
+	var UNTRANSLATED = ":is(pre, code, kbd, .mono, svg):not([translate])";
+	/** Call this after each rendering. Most elements are inside pictures, so this walk is faster than a query. */
+	function keepTranslatable(root) {
+		let next = root.firstElementChild;
+		while (next) {
+			const element = next;
+			next = element.nextElementSibling;
+			if (element.matches(UNTRANSLATED)) element.setAttribute("translate", "no");
+			if (element.localName === "font" && "data" in element) element.replaceWith(String(element.data ?? ""));
+			else if (element.localName !== "svg") keepTranslatable(element);
+		}
+	}
+	// www/stage/panels/copy-text.ts
 	/**
 	* Copies a text. Returns whether the browser allows it. Call this within the click, because Safari allows it only there. The text may still
 	* be in the making.
@@ -47201,7 +47299,7 @@ ${[...lines, ...below].join("\n")}
 			return false;
 		}
 	}
-	// www/panels/clipboard.ts
+	// www/stage/panels/clipboard.ts
 	init_t();
 	translatable("Copied");
 	/** How long a button says that the link was copied. */
@@ -47222,20 +47320,7 @@ ${[...lines, ...below].join("\n")}
 			}, COPIED_MS);
 		}
 	};
-	// www/shell/once-per-frame.ts
-	/** Draws once before the next frame, however often it is asked to. Reports can arrive faster than the screen shows them. */
-	function oncePerFrame(draw) {
-		let isRequested = false;
-		return () => {
-			if (isRequested) return;
-			isRequested = true;
-			requestAnimationFrame(() => {
-				isRequested = false;
-				draw();
-			});
-		};
-	}
-	// www/shell/playback.ts
+	// www/stage/shell/playback.ts
 	init_pace();
 	/** A longer frame was an interruption (another tab, a busy machine). Playback goes on from there and does not jump. */
 	var LONGEST_FRAME_MS = 100;
@@ -47278,21 +47363,7 @@ ${[...lines, ...below].join("\n")}
 			if (Math.floor(this.#wantedUs) > this.#atUs) this.#host.tick(Math.floor(this.#wantedUs));
 		}
 	};
-	// www/shell/translation.ts
-	/** Scenario text, commands and keys, and the pictures with their names. A `font` element in an SVG would be invisible. */
-	var UNTRANSLATED = ":is(pre, code, kbd, .mono, svg):not([translate])";
-	/** Call this after each rendering. Most elements are inside pictures, so this walk is faster than a query. */
-	function keepTranslatable(root) {
-		let next = root.firstElementChild;
-		while (next) {
-			const element = next;
-			next = element.nextElementSibling;
-			if (element.matches(UNTRANSLATED)) element.setAttribute("translate", "no");
-			if (element.localName === "font" && "data" in element) element.replaceWith(String(element.data ?? ""));
-			else if (element.localName !== "svg") keepTranslatable(element);
-		}
-	}
-	// www/panels/icons.ts
+	// www/stage/panels/icons.ts
 	init_lit_html();
 	var icon = (shape) => b`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true">${shape}</svg>`;
 	var solid = (d) => icon(b`<path d=${d} />`);
@@ -47343,7 +47414,7 @@ ${[...lines, ...below].join("\n")}
 			1
 		])
 	};
-	// www/panels/renamed.ts
+	// www/stage/panels/renamed.ts
 	init_directive_helpers();
 	init_appearance();
 	/** The markup before a value that is an attribute for the code, not for the reader. */
@@ -47360,7 +47431,7 @@ ${[...lines, ...below].join("\n")}
 			values
 		};
 	}
-	// www/pages/judge/explain.ts
+	// www/tools/judge/explain.ts
 	init_format();
 	init_violations();
 	/** A server's reaction to a message is at most so many steps after it. */
@@ -47580,7 +47651,7 @@ ${[...lines, ...below].join("\n")}
 		if (holders.filter((name) => voters.includes(name)).length < (own.majority ?? replay.run.majority)) return `It is only on ${list$1(holders)}. A commit needs ${majorityText(own, replay)} (§5.3).`;
 		return [...replay.clusterAt(at).values()].some(({ role, term }) => role === "leader" && term === entry.term) ? "A majority has it. The leader may commit it once it has their replies (§5.3)." : `A majority has it, but its term ${entry.term} has no leader now. A later leader may commit it only with an entry of its own term (§5.4.2).`;
 	}
-	// www/pages/judge/conflicts.ts
+	// www/tools/judge/conflicts.ts
 	/** So many letters stay before the first difference. */
 	var BEFORE = 3;
 	/** Where servers have different commands at one index, each command begins shortly before the difference. */
@@ -47609,7 +47680,7 @@ ${[...lines, ...below].join("\n")}
 		const start = Math.max(same - BEFORE, letters.slice(0, same).lastIndexOf(" ") + 1);
 		return start > 1 && start < letters.length ? `…${letters.slice(start).join("")}` : text;
 	}
-	// www/pages/judge/replay.ts
+	// www/tools/judge/replay.ts
 	/** A server before its first step. */
 	var NEW_SERVER = {
 		role: "follower",
@@ -47789,7 +47860,7 @@ ${[...lines, ...below].join("\n")}
 			return this.names.filter((name) => this.entryAt(this.stateOf(name, at), entry.index) === entry);
 		}
 	};
-	// www/pages/judge/world.ts
+	// www/tools/judge/world.ts
 	/** Where a fault stands among steps, it is named by a number below −1. The function is its own inverse. */
 	var faultSeq = (position) => -2 - position;
 	/** The last fault up to a time. */
@@ -47846,7 +47917,7 @@ ${[...lines, ...below].join("\n")}
 		kind,
 		text
 	}));
-	// www/pages/judge/frames.ts
+	// www/tools/judge/frames.ts
 	init_quorum();
 	/** The kind that a message without one is drawn as. It has a plain arrow and a plain dot. */
 	var PLAIN_KIND = "AppendEntries";
@@ -48002,7 +48073,7 @@ ${[...lines, ...below].join("\n")}
 		});
 		return found.slice(-100);
 	}
-	// www/pages/judge/labels.ts
+	// www/tools/judge/labels.ts
 	init_lit_html();
 	init_message_paths();
 	init_server_room();
@@ -48122,12 +48193,12 @@ ${[...lines, ...below].join("\n")}
 		});
 		return b`<g aria-hidden="true">${drawn}</g>`;
 	}
-	// www/pages/judge/parts.ts
+	// www/tools/judge/parts.ts
 	init_lit_html();
 	init_layout();
 	init_types();
-	init_violations();
 	init_engine();
+	init_violations();
 	/** While the layout changes, an area can be narrower than any diagram. */
 	var NARROWEST = 100;
 	/** The area of a diagram, which is drawn once the area has been measured. */
@@ -48197,7 +48268,7 @@ ${[...lines, ...below].join("\n")}
     ${brokenCount > brokenLines.length ? T`<li>… and ${brokenCount - brokenLines.length} more</li>` : A$1}</ul>`;
 	/** What a program printed when it failed. */
 	var failedOutput = ({ test, line, output }) => T`<h2>Failed in line ${line}${test === null ? "" : `: ${test}`}</h2><pre class="quoted output">${output.join("\n")}</pre>`;
-	// www/pages/judge/continuation.ts
+	// www/tools/judge/continuation.ts
 	init_format();
 	/** The longest log that a `begin` line can have. */
 	var LONGEST_LOG = 64;
@@ -48299,7 +48370,7 @@ ${[...lines, ...below].join("\n")}
 		const longest = indices.at(-1) ?? 0;
 		return [renamed.length === 0 ? "" : `In the scenario, ${list$1(renamed)}.`, longest === indices.length ? "" : `The scenario keeps ${indices.length} of the ${longest} log indices, among them the end of each log.`].join(" ").trim();
 	}
-	// www/pages/judge/comparison.ts
+	// www/tools/judge/comparison.ts
 	init_lit_html();
 	/** Without a violation, the comparison follows the trace for so many changes. */
 	var NEXT_CHANGES = 6;
@@ -48381,7 +48452,7 @@ ${[...lines, ...below].join("\n")}
 		};
 		return logsDiagram(stillFrame(moment, ui), ui, (action) => action.type === "logScrolled" && props.dispatch(action));
 	});
-	// www/pages/judge/gravity.ts
+	// www/tools/judge/gravity.ts
 	/** Only a wrong step has a risk. A violation is the harm itself. */
 	var isViolation = ({ risk }) => risk === null;
 	/** What can be said about a run, with its sign. The page opens the first run of the first kind that it has. */
@@ -48420,7 +48491,7 @@ ${[...lines, ...below].join("\n")}
 		const words = outcomes.slice(0, 2).map(([, words]) => words);
 		return `${outcomes[0]?.[0] ?? "✓"} ${name}${words.length === 0 ? "" : ` (${words.join(", ")})`}`;
 	}
-	// www/pages/judge/lanes.ts
+	// www/tools/judge/lanes.ts
 	init_message_rows();
 	init_engine();
 	var [IN_FLIGHT, DELIVERED, LOST, LOST_ON_ARRIVAL] = [
@@ -48609,7 +48680,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** All items, or evenly spaced ones if there are too many to draw. */
 	var thinned = (all) => all.filter((_, i) => i % Math.ceil(all.length / MOST) === 0);
-	// www/pages/judge/state.ts
+	// www/tools/judge/state.ts
 	init_geometry();
 	var SPEEDS = [
 		2,
@@ -48831,12 +48902,13 @@ ${[...lines, ...below].join("\n")}
 		0: { type: "wholeRunShown" },
 		Escape: { type: "selectionCleared" }
 	};
-	// www/panels/play-button.ts
+	// www/stage/panels/play-button.ts
 	init_lit_html();
 	init_appearance();
+	init_slots();
 	var toggleButton = ({ label, icon, key, press, isDisabled }) => T`<button type="button" class="tool" aria-label=${label} title=${key ? `${label} (${key})` : label}
     ?disabled=${isDisabled} @click=${press}>${icon}</button>`;
-	// www/panels/playback.ts
+	// www/stage/panels/playback.ts
 	init_lit_html();
 	init_screen();
 	var BACK = lines$1("m10 3.5-4.5 4.5 4.5 4.5");
@@ -48851,7 +48923,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	var stepButton = ({ label, key, press, isDisabled, isMain }, icon) => T`<button type="button" class=${isMain ? "button primary" : "tool step"} aria-label=${label} title=${key ? `${label} (${key})` : A$1}
     aria-disabled=${isDisabled ?? A$1} @click=${() => isDisabled || press()}>${isMain ? label : icon}</button>`;
-	// www/panels/tabs.ts
+	// www/stage/panels/tabs.ts
 	init_lit_html();
 	/** Tabs that control the element with the id `panel`. */
 	function tabs(label, items, chosen, panel, choose) {
@@ -48882,9 +48954,9 @@ ${[...lines, ...below].join("\n")}
   </div>`;
 	}
 	// www/diagrams/timeline/run-marks.ts
-	init_format();
 	init_phrase();
 	init_t();
+	init_format();
 	init_appearance();
 	var TIME_LEFT = translatable("# left on its election timer");
 	var RUNS_OUT = translatable("# left on its election timer, which runs out");
@@ -48918,12 +48990,12 @@ ${[...lines, ...below].join("\n")}
 		if (data.isolations.some((one) => covers(one, us) && one.servers.includes(id))) texts.push(labelOf$1(ui, "# is cut off", name));
 		return texts;
 	}
-	// www/panels/timeline.ts
+	// www/stage/panels/timeline.ts
 	init_lit_html();
 	init_directive();
+	init_t();
 	init_geometry();
 	init_format();
-	init_t();
 	/** During playback, the picture is drawn again whenever the playhead has moved this many pixels. */
 	var STEP = 2;
 	/** A pointer that has moved this many pixels drags. */
@@ -49151,7 +49223,7 @@ ${[...lines, ...below].join("\n")}
 	};
 	var timelineDirective = e$1(Timeline);
 	var timeline = (props) => T`${timelineDirective(props)}`;
-	// www/explain/properties.ts
+	// www/run/explain/properties.ts
 	var LINEARIZABILITY = "Each client operation takes effect at one moment between its start and its end. Reads in modes that do not promise this are left out (§8).";
 	/** The properties of Figure 3 in the paper's order, then those that the playground checks in addition. */
 	var RAFT = {
@@ -49178,10 +49250,10 @@ ${[...lines, ...below].join("\n")}
 	};
 	/** The properties that a protocol guarantees, each with its sentence. */
 	var propertiesOf = (protocol) => Object.entries(protocol === "raft" ? RAFT : TWO_PHASE);
-	// www/panels/with-code.ts
+	// www/stage/panels/with-code.ts
 	init_lit_html();
 	var withCode = (text) => text.split("`").map((part, i) => i % 2 === 0 ? part : T`<code>${part}</code>`);
-	// www/pages/judge/checks.ts
+	// www/tools/judge/checks.ts
 	init_lit_html();
 	init_format();
 	init_violations();
@@ -49235,7 +49307,7 @@ ${[...lines, ...below].join("\n")}
 		return T`<li class=${finding ? "bad" : isPartial ? "" : "good"}>${finding ? icons.bad : icons.good}
     <span><b>${withSpaces(name)}</b> ${verdict}<br /><span class="soft">${sentence}</span></span></li>`;
 	}
-	// www/panels/facts.ts
+	// www/stage/panels/facts.ts
 	init_lit_html();
 	init_t();
 	/** A question about the selection with its answer. Renders nothing if there is no answer. */
@@ -49254,7 +49326,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	var notAvailable = () => T`<p class="soft">${t$3("This does not exist at the current time.")}</p>`;
 	var facts = (rows) => T`<dl class="inspect-facts">${rows.map(([name, value]) => T`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
-	// www/pages/judge/inspector.ts
+	// www/tools/judge/inspector.ts
 	init_lit_html();
 	init_format();
 	function inspector(props) {
@@ -49322,7 +49394,7 @@ ${[...lines, ...below].join("\n")}
 		])}${answer("Why does it not arrive?", named(props, fateOf(message)))}${answer("Why is this a guess?", isGuessed ? "Several identical messages were sent, and no id tells them apart. Each arrival is paired with the newest one." : null)}
     <code class="quoted">${props.replay.step(sent).text}</code>`;
 	}
-	// www/pages/judge/lines.ts
+	// www/tools/judge/lines.ts
 	init_lit_html();
 	init_repeat();
 	init_selectable();
@@ -49386,7 +49458,7 @@ ${[...lines, ...below].join("\n")}
     ${causes.length === 0 ? A$1 : T`<b>What led to it</b><ul>${causes.map((cause) => T`<li>${lineLink(props, cause)} ${named(props, sentenceOf(replay, cause))}</li>`)}</ul>`}
   </div>`;
 	}
-	// www/pages/judge/verdict.ts
+	// www/tools/judge/verdict.ts
 	init_lit_html();
 	init_format();
 	init_operation_result();
@@ -49497,7 +49569,7 @@ ${[...lines, ...below].join("\n")}
     ${question ? asked(props, question) : A$1}
   </div>`;
 	}
-	// www/pages/judge/view.ts
+	// www/tools/judge/view.ts
 	init_lit_html();
 	init_format();
 	var VIEWS = {
@@ -49647,7 +49719,7 @@ ${[...lines, ...below].join("\n")}
 			lacksLatency: true
 		}, ui, dispatch));
 	}
-	// www/pages/judge/viewer.ts
+	// www/tools/judge/viewer.ts
 	init_lit_html();
 	/** Real traces have bursts and long pauses. So for the player, each step takes one second. */
 	var STEP_US = 1e6;
@@ -49811,7 +49883,7 @@ ${[...lines, ...below].join("\n")}
 			state: initialState(replay)
 		};
 	}
-	// www/pages/judge/report.ts
+	// www/tools/judge/report.ts
 	init_lit_html();
 	/** Shows the runs that an element carries (`raft-cli/src/judge/html.rs`). */
 	async function showReport(element) {

@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../generated/engine.ts';
 // The script of `raft picture` replaces the engine by this spelling of its path (vite.config.ts).
-import { editScenario, parseScenario } from './engine.ts';
+import { editScenario, parseScenario } from '../engine/engine.ts';
 
 /** The canonical text with all cases, playing the one at this position. */
 export const withCase = (text: string, position: number): string => editScenario(text, { case: position });

@@ -2,7 +2,7 @@
 
 import type { Outline, Scenario, Statement } from '../../generated/engine.ts';
 // The script of `raft picture` replaces the engine by this spelling of its path (vite.config.ts).
-import { readOutline } from './engine.ts';
+import { readOutline } from '../engine/engine.ts';
 
 /** A part of a text, in UTF-16 units. */
 export interface TextRange {
