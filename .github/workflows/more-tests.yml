@@ -28,7 +28,7 @@ jobs:
       - uses: ./.github/actions/prepare
         with:
           rust: stable
-      - run: npm test && npm run test:slow -- long
+      - run: npm test && cargo test --locked
   action:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
