@@ -1,8 +1,7 @@
 // A figure with all that later features add to it. The stage needs none of this, so it loads on demand.
 
 import type { TemplateResult } from 'lit-html';
-import type { FigureProps } from '../features/figures/slots.ts';
-import { figureSlots } from '../features/figures/slots.ts';
+import { type FigureProps, figureSlots } from '../features/figures/slots.ts';
 import { liveFigure } from '../features/figures/view/live.ts';
 import { CATALOG } from '../features/puzzles/catalog-code.ts';
 import { PUZZLE } from '../features/puzzles/view/figure-code.ts';

@@ -1,26 +1,58 @@
 // The state of the whole playground: that of the stage, and that of each feature.
 
-import type { AskAction, AskReport, StateWithAsking } from '../features/ask/state/state.ts';
-import { INITIAL_ASKING, updateAsk } from '../features/ask/state/state.ts';
-import type { FigureAction, FigureReport, StateWithFigure } from '../features/figures/state/state.ts';
-import { INITIAL_FIGURE, updateFigure } from '../features/figures/state/state.ts';
-import type { LessonAction, LessonReport, StateWithLesson } from '../features/lessons/state.ts';
-import { INITIAL_LESSON, updateLesson } from '../features/lessons/state.ts';
-import type { PuzzleAction, PuzzleReport, StateWithPuzzle } from '../features/puzzles/state.ts';
-import { INITIAL_PUZZLE, updatePuzzle } from '../features/puzzles/state.ts';
-import type { ReadsAction, ReadsReport, StateWithReads } from '../features/reads/state.ts';
-import { INITIAL_READS, updateReads } from '../features/reads/state.ts';
-import type { ShareAction, ShareReport, StateWithShare } from '../features/share/state.ts';
-import { INITIAL_SHARE, updateShare } from '../features/share/state.ts';
-import type { StateWithWhatIf, WhatIfAction } from '../features/what-if/state.ts';
-import { INITIAL_WHAT_IF, updateWhatIf } from '../features/what-if/state.ts';
+import {
+  type AskAction,
+  type AskReport,
+  INITIAL_ASKING,
+  type StateWithAsking,
+  updateAsk,
+} from '../features/ask/state/state.ts';
+import {
+  type FigureAction,
+  type FigureReport,
+  INITIAL_FIGURE,
+  type StateWithFigure,
+  updateFigure,
+} from '../features/figures/state/state.ts';
+import {
+  INITIAL_LESSON,
+  type LessonAction,
+  type LessonReport,
+  type StateWithLesson,
+  updateLesson,
+} from '../features/lessons/state.ts';
+import {
+  INITIAL_PUZZLE,
+  type PuzzleAction,
+  type PuzzleReport,
+  type StateWithPuzzle,
+  updatePuzzle,
+} from '../features/puzzles/state.ts';
+import {
+  INITIAL_READS,
+  type ReadsAction,
+  type ReadsReport,
+  type StateWithReads,
+  updateReads,
+} from '../features/reads/state.ts';
+import {
+  INITIAL_SHARE,
+  type ShareAction,
+  type ShareReport,
+  type StateWithShare,
+  updateShare,
+} from '../features/share/state.ts';
+import {
+  INITIAL_WHAT_IF,
+  type StateWithWhatIf,
+  updateWhatIf,
+  type WhatIfAction,
+} from '../features/what-if/state.ts';
 import type { PageProps } from '../stage/panels/card.ts';
 import type { Action, Report } from '../stage/state/actions.ts';
 import { forStage } from '../stage/state/slots.ts';
-import type { Host } from '../stage/state/state.ts';
-import { INITIAL_STATE, type State } from '../stage/state/state.ts';
-import type { FeatureChanges } from '../stage/state/update.ts';
-import { updateStage } from '../stage/state/update.ts';
+import { type Host, INITIAL_STATE, type State } from '../stage/state/state.ts';
+import { type FeatureChanges, updateStage } from '../stage/state/update.ts';
 
 export interface AppState
   extends StateWithReads,

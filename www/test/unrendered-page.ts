@@ -1,8 +1,7 @@
 // The page's state and the effects of its actions, without rendering. For unit tests.
 
 import { Effects } from '../app/effects.ts';
-import type { AppState } from '../app/state.ts';
-import { INITIAL_APP_STATE } from '../app/state.ts';
+import { type AppState, INITIAL_APP_STATE } from '../app/state.ts';
 import { AppStore } from '../app/store.ts';
 import type { Engine, Session } from '../base/engine/engine.ts';
 import { LinkMaker } from '../run/scenario/links.ts';

@@ -2,8 +2,7 @@
 
 import type { Store } from '../../stage/controller/store.ts';
 import type { PageProps } from '../../stage/panels/card.ts';
-import type { ModeOf, Scene } from '../../stage/scene/scene.ts';
-import { isFigure, modeOf, NO_FIGURE, NO_PUZZLE } from '../../stage/scene/scene.ts';
+import { isFigure, type ModeOf, modeOf, NO_FIGURE, NO_PUZZLE, type Scene } from '../../stage/scene/scene.ts';
 import type { Action, Report } from '../../stage/state/actions.ts';
 import type { State } from '../../stage/state/state.ts';
 import type { FeatureChanges } from '../../stage/state/update.ts';

@@ -3,8 +3,7 @@
 import { parseScenario } from '../../base/engine/engine.ts';
 import { Lazy } from '../../base/engine/lazy.ts';
 import { isSameRun } from '../../run/scenario/captions.ts';
-import type { Run } from '../../stage/controller/run.ts';
-import { SAME_AUTHOR } from '../../stage/controller/run.ts';
+import { type Run, SAME_AUTHOR } from '../../stage/controller/run.ts';
 import type { ReadComparison } from './comparison.ts';
 import type { ReadsAction, ReadsStore } from './state.ts';
 

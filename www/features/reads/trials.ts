@@ -2,8 +2,7 @@
 
 import type { TemplateResult } from 'lit-html';
 import { settingValue } from '../../base/engine/settings.ts';
-import type { Claim } from '../../run/explain/claims.ts';
-import { readClaims } from '../../run/explain/claims.ts';
+import { type Claim, readClaims } from '../../run/explain/claims.ts';
 import { styled, withPart } from '../../stage/panels/on-demand.ts';
 import type { TrialViews } from '../../stage/panels/slots.ts';
 import type { Action } from '../../stage/state/actions.ts';

@@ -4,8 +4,7 @@ import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { serverNumber } from '../explain/format.ts';
 import { leaderOf } from '../explain/quorum.ts';
 import { suggestWrite } from '../explain/suggested-operations.ts';
-import type { ServerNames } from '../scenario/server-names.ts';
-import { withServerIds } from '../scenario/server-names.ts';
+import { type ServerNames, withServerIds } from '../scenario/server-names.ts';
 
 export const PLACEHOLDERS = /\b(LEADER|DEPOSED|OLDEST|FOLLOWERS|FOLLOWER|DOWN|CLIENT|PAIR)\b/g;
 

@@ -1,13 +1,11 @@
 // Computes the next state of the page from the current state and an action.
 
 import type { Name } from '../../diagrams/types.ts';
-import type { Scene } from '../scene/scene.ts';
-import { INITIAL_SCENE, modeFor } from '../scene/scene.ts';
+import { INITIAL_SCENE, modeFor, type Scene } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
 import { withoutTalk } from './history/talk.ts';
-import type { PlaybackWish } from './running.ts';
-import { withPauses } from './running.ts';
+import { type PlaybackWish, withPauses } from './running.ts';
 import { type Fields, INITIAL_STATE, type State, type Talk, UNSENT_SETTING } from './state.ts';
 import { sceneChanges } from './update-scene.ts';
 

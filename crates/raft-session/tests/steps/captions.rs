@@ -115,7 +115,7 @@ mod long {
     fn failed_expectations_agree_with_a_replay_when_an_answer_loses_a_step() {
         let mut failures = 0;
         for (number, (slug, text)) in crate::answers::stories().into_iter().enumerate() {
-            for seed in super::seeds(1) {
+            for seed in crate::steps::seeds(1) {
                 for mut case in Scenario::parse(&text)
                     .unwrap()
                     .each_case()

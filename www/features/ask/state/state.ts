@@ -2,8 +2,7 @@
 
 import type { Store } from '../../../stage/controller/store.ts';
 import type { PageProps } from '../../../stage/panels/card.ts';
-import type { Mode, ModeOf } from '../../../stage/scene/scene.ts';
-import { INITIAL_SCENE, modeOf } from '../../../stage/scene/scene.ts';
+import { INITIAL_SCENE, type Mode, type ModeOf, modeOf } from '../../../stage/scene/scene.ts';
 import type { Action, Report } from '../../../stage/state/actions.ts';
 import type { State } from '../../../stage/state/state.ts';
 import type { FeatureChanges } from '../../../stage/state/update.ts';

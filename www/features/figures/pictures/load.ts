@@ -3,8 +3,7 @@
 import { Lazy } from '../../../base/engine/lazy.ts';
 import { isChinese } from '../../../base/translations/language.ts';
 import { EXTRA_LAYERS, needsExtraLayers } from '../../../diagrams/appearance/layers.ts';
-import type { FigurePicture } from '../../../diagrams/show.ts';
-import { PICTURE_NAMES, type PictureName } from '../../../diagrams/show.ts';
+import { type FigurePicture, PICTURE_NAMES, type PictureName } from '../../../diagrams/show.ts';
 import { NARRATOR } from '../../../run/explain/narrator.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import { STOPS } from '../../../stage/state/stops/load.ts';

@@ -1,10 +1,8 @@
 // The pictures that a scene or a lesson's screen chooses: the cluster, another picture, or both side by side.
 
-import type { TemplateResult } from 'lit-html';
-import { html, nothing } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { classes } from '../../../diagrams/selectable.ts';
-import type { Picture, PictureName } from '../../../diagrams/show.ts';
-import { layersAfter, PICTURE_NAMES } from '../../../diagrams/show.ts';
+import { layersAfter, PICTURE_NAMES, type Picture, type PictureName } from '../../../diagrams/show.ts';
 import type { PageProps } from '../../../stage/panels/card.ts';
 import { openCard, withPart } from '../../../stage/panels/on-demand.ts';
 import { viewSlots } from '../../../stage/panels/slots.ts';

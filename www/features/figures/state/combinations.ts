@@ -1,8 +1,7 @@
 // Messages about fields of a figure that are valid alone, but make no sense together or in this scenario.
 
 import type { SessionView } from '../../../base/engine/engine.ts';
-import type { FigurePicture } from '../../../diagrams/show.ts';
-import { isClickable, timeOf } from '../../../diagrams/show.ts';
+import { type FigurePicture, isClickable, timeOf } from '../../../diagrams/show.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import { changesStart, hasInputs, isStoryboard, isTimeless } from './outline.ts';
 import { maxStills } from './storyboard.ts';

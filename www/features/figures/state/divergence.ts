@@ -10,8 +10,7 @@ import { disabledRules } from '../../../run/explain/disabled-rules.ts';
 import { annotationsAt, annotationsOf } from '../../../run/scenario/annotations.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import { frameAt } from '../../../stage/state/frames.ts';
-import type { Stop } from '../../../stage/state/stops/of-steps.ts';
-import { stopsOfSteps } from '../../../stage/state/stops/of-steps.ts';
+import { type Stop, stopsOfSteps } from '../../../stage/state/stops/of-steps.ts';
 import type { OpenCase } from './cases.ts';
 import { statedPictures } from './outline.ts';
 

@@ -1,7 +1,12 @@
 // What follows from a figure's scene alone, before the engine has loaded: its pictures, its controls, and roughly its height.
 
-import type { FigurePicture } from '../../../diagrams/show.ts';
-import { isPictureName, PICTURE_NAMES, timeOf, traitsOf } from '../../../diagrams/show.ts';
+import {
+  type FigurePicture,
+  isPictureName,
+  PICTURE_NAMES,
+  timeOf,
+  traitsOf,
+} from '../../../diagrams/show.ts';
 import type { FigureButton } from '../../../stage/scene/figure-formats.ts';
 import { hasPuzzle, isFigure, type Scene } from '../../../stage/scene/scene.ts';
 

@@ -3,8 +3,7 @@
 import type { SessionView } from '../../../base/engine/engine.ts';
 import { type Sliced, seekInSlices } from '../../../base/engine/sliced.ts';
 import { withNames } from '../../../diagrams/appearance.ts';
-import type { FigurePicture } from '../../../diagrams/show.ts';
-import { isPictureName, layersAfter } from '../../../diagrams/show.ts';
+import { type FigurePicture, isPictureName, layersAfter } from '../../../diagrams/show.ts';
 import type { Ui } from '../../../diagrams/types.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import { changesIn } from '../../../stage/state/stops/changes.ts';

@@ -14,8 +14,13 @@ import {
   withNames,
 } from '../../../diagrams/appearance.ts';
 import { clamp } from '../../../diagrams/geometry.ts';
-import type { FigurePicture } from '../../../diagrams/show.ts';
-import { isPictureName, layersAfter, type PictureName, timeOf } from '../../../diagrams/show.ts';
+import {
+  type FigurePicture,
+  isPictureName,
+  layersAfter,
+  type PictureName,
+  timeOf,
+} from '../../../diagrams/show.ts';
 import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../../generated/engine.ts';
 import { type Caption, captionKey } from '../../../run/explain/caption.ts';
 import { type DisabledRule, disabledRules, disabledRulesText } from '../../../run/explain/disabled-rules.ts';

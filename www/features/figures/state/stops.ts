@@ -8,8 +8,7 @@ import type { Frame, MessageFrame, Scenario } from '../../../generated/engine.ts
 import { withAside } from '../../../run/explain/caption.ts';
 import type { Narrator } from '../../../run/explain/steps.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
-import type { Stop } from '../../../stage/state/stops/of-steps.ts';
-import { saidStops, stopsOfSteps, within } from '../../../stage/state/stops/of-steps.ts';
+import { type Stop, saidStops, stopsOfSteps, within } from '../../../stage/state/stops/of-steps.ts';
 
 export interface Route {
   /** In the order of time. */

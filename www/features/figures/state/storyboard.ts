@@ -8,8 +8,7 @@ import type { Frame } from '../../../generated/engine.ts';
 import { type Caption, isResult } from '../../../run/explain/caption.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import { frameAt } from '../../../stage/state/frames.ts';
-import type { Stop } from '../../../stage/state/stops/of-steps.ts';
-import { resultStops, saidStops, stopsOfSteps } from '../../../stage/state/stops/of-steps.ts';
+import { resultStops, type Stop, saidStops, stopsOfSteps } from '../../../stage/state/stops/of-steps.ts';
 import type { Divergence } from './divergence.ts';
 import { tidied } from './stops.ts';
 

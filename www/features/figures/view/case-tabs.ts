@@ -6,8 +6,7 @@ import { classes } from '../../../diagrams/selectable.ts';
 import { dirOf } from '../../../diagrams/text-direction.ts';
 import type { PictureTabs } from '../layout/picture-tabs.ts';
 import type { CaseHeading, FigurePlan } from '../state/plan.ts';
-import type { FigurePageProps } from '../state/state.ts';
-import { openTab } from '../state/state.ts';
+import { type FigurePageProps, openTab } from '../state/state.ts';
 import { neighbourUs } from '../state/stops.ts';
 
 /** They are toggle buttons, because a tab list would take the arrow keys from Back and Next. While `isShared`, the picture is that of each. */

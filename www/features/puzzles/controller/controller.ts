@@ -14,8 +14,7 @@ import { type Version, variationsOf } from '../../../stage/state/history/history
 import { scenarioOf } from '../../../stage/state/history/scenarios.ts';
 import { CATALOG } from '../catalog-code.ts';
 import { judgeClaim } from '../claims.ts';
-import type { AnswerKeeper } from '../series.ts';
-import { puzzleSlots } from '../series.ts';
+import { type AnswerKeeper, puzzleSlots } from '../series.ts';
 import { solutionOf, twinOf } from '../solution.ts';
 import {
   isSolved,

@@ -19,8 +19,7 @@ import { PRESETS } from '../../../stage/state/presets.ts';
 import type { PlacedPicture } from '../../figures/layout/draw.ts';
 import { columnsFor, panelWidthFor } from '../../figures/layout/story-pictures.ts';
 import { verdictBox } from '../../figures/layout/verdict.ts';
-import type { ShownVariation } from '../../figures/slots.ts';
-import { figureSlots } from '../../figures/slots.ts';
+import { figureSlots, type ShownVariation } from '../../figures/slots.ts';
 import type { FigurePlan } from '../../figures/state/plan.ts';
 import type { WritesVerdict } from '../../figures/state/verdict.ts';
 import {

@@ -271,6 +271,8 @@ const HOSTS = [
 test.each(HOSTS)(
   'in $host, undo removes the last command, and then returns to the previous scenario',
   ({ isEmbedded }) => {
+    // On a busy machine, a jump would go on in slices after `dispatch` has returned.
+    using _clock = vi.spyOn(performance, 'now').mockReturnValue(0);
     const { dispatch, state, frame, effects, store } = unrenderedPage();
     store.apply({ type: 'hostChanged', host: { isEmbedded } });
     dispatch({ type: 'presetChosen', name: 'first-value' });

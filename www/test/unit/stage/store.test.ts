@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
-import type { AppAction, AppReport, AppState } from '../../../app/state.ts';
-import { INITIAL_APP_STATE, update } from '../../../app/state.ts';
+import {
+  type AppAction,
+  type AppReport,
+  type AppState,
+  INITIAL_APP_STATE,
+  update,
+} from '../../../app/state.ts';
 import { NO_SCENARIO } from '../../../base/engine/scenario.ts';
 import { shownTabOf } from '../../../stage/scene/screen.ts';
 import { SPEEDS } from '../../../stage/scene/speed.ts';

@@ -2,8 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import type { AppState } from '../../../app/state.ts';
-import { INITIAL_APP_STATE, update } from '../../../app/state.ts';
+import { type AppState, INITIAL_APP_STATE, update } from '../../../app/state.ts';
 import { TraceReader } from '../../../base/engine/trace-reader.ts';
 import { initSync, Session } from '../../../pkg/raft_wasm.js';
 import { highlightOf } from '../../../run/explain/violation-highlight.ts';

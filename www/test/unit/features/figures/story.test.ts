@@ -2,8 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import type { AppState } from '../../../../app/state.ts';
-import { INITIAL_APP_STATE } from '../../../../app/state.ts';
+import { type AppState, INITIAL_APP_STATE } from '../../../../app/state.ts';
 import type { Session } from '../../../../base/engine/engine.ts';
 import { Narrator } from '../../../../run/explain/steps.ts';
 import { loadedText, OPENING } from '../../../../run/scenario/catalog.ts';

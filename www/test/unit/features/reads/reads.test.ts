@@ -5,8 +5,13 @@
 import { readFileSync } from 'node:fs';
 import { render } from 'lit-html';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import type { AppAction, AppReport, AppState } from '../../../../app/state.ts';
-import { INITIAL_APP_STATE, update } from '../../../../app/state.ts';
+import {
+  type AppAction,
+  type AppReport,
+  type AppState,
+  INITIAL_APP_STATE,
+  update,
+} from '../../../../app/state.ts';
 import { parseScenario } from '../../../../base/engine/engine.ts';
 import { ReadComparison } from '../../../../features/reads/comparison.ts';
 import { reads } from '../../../../features/reads/latencies.ts';
