@@ -36,7 +36,7 @@ import { earlyPresses } from './early-presses.ts';
 import { Effects } from './effects.ts';
 import { FIRST_PICTURE } from './element-content.ts';
 import { FIGURE_TEXT } from './figure-text-code.ts';
-import { openPasted } from './files.ts';
+import { droppedOrPasted, openPasted, SCENARIO_EVENTS } from './files.ts';
 import { belongsToFocus, figureKey, STOP_KEYS } from './keys.ts';
 import { invalidAttributes, type Opening } from './link-opener.ts';
 import { openingOf, sceneAttributes } from './opening.ts';
@@ -51,9 +51,6 @@ import {
 } from './screen-code.ts';
 import type { AppAction, AppHost, AppReport, AppState } from './state.ts';
 import { AppStore } from './store.ts';
-
-/** Events that can bring a scenario from outside the page. */
-const SCENARIO_EVENTS = ['dragover', 'drop', 'paste'];
 
 /**
  * Before these events, the page renders the effects of earlier actions, because their listeners read what is on the page. For example, a
@@ -544,13 +541,9 @@ export class RaftPlayground extends HTMLElement {
     this.#requestRender();
   }
 
-  /** Opens a scenario or logs that are dropped or pasted, as a file or as text. Text that is pasted into a field stays there. */
+  /** Opens a scenario or logs that are dropped or pasted, as a file or as text. */
   readonly #scenarioReceived = async (event: Event): Promise<void> => {
-    const { dataTransfer, clipboardData } = event as DragEvent & ClipboardEvent;
-    if (dataTransfer) event.preventDefault();
-    else if (belongsToFocus(event as KeyboardEvent)) return;
-    const data = dataTransfer ?? clipboardData;
-    const given = data?.files[0] ?? data?.getData('text'); // empty while it is still dragged
+    const given = droppedOrPasted(event);
     if (!given || (await helpers.openTrace?.(given, () => this.leave()))) return;
     await this.#loading;
     this.#places?.follow();

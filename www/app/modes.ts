@@ -22,7 +22,9 @@ const PUZZLE_CONTROLLER = new Lazy<ControllerClass>(
 
 export const CONTROLLERS: Readonly<Record<ControllerName, Lazy<ControllerClass>>> = {
   reads: new Lazy(async () => (await import('../features/reads/reads-controller.ts')).ReadsController),
-  timeouts: new Lazy(async () => (await import('../stage/controller/timeouts-controller.ts')).TimeoutsController),
+  timeouts: new Lazy(
+    async () => (await import('../stage/controller/timeouts-controller.ts')).TimeoutsController,
+  ),
   figure: new Lazy(async () => (await FIGURE.load()).FigureController),
   lesson: new Lazy(
     async () => (await import('../features/lessons/controller/controller.ts')).LessonController,
