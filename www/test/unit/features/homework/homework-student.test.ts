@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-// A student's side of homework, from the students' link to the hand-in. homework-walks.test.ts tries random orders.
+// A student's side of homework, from the students' link to the hand-in. homework-walks.long.test.ts tries random orders.
 
 import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { choseAmongFour } from '../../../../features/homework/built-in.ts';
