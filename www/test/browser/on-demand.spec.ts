@@ -51,7 +51,9 @@ test.describe('on a first visit', () => {
       performance
         .getEntriesByType('resource')
         .map(({ name }) => name)
-        .filter((name) => /\/(timeouts|five-reads|timeouts-controller|reads-controller)-[\w-]{8}\.js/.test(name));
+        .filter((name) =>
+          /\/(timeouts|five-reads|timeouts-controller|reads-controller)-[\w-]{8}\.js/.test(name),
+        );
     await expect.poll(async () => (await page.evaluate(arrived)).length).toBeGreaterThanOrEqual(4);
     await page.evaluate(`Promise.all((${arrived})().map((name) => import(name))).then(() => {})`);
     expect(scripts).not.toContain('drawer');
