@@ -10,7 +10,7 @@ const reading = new Lazy(() => import('../features/share/scenario-file.ts'));
 /** Events that can bring a scenario from outside the page. */
 export const SCENARIO_EVENTS = ['dragover', 'drop', 'paste'];
 
-/** The file or text of such an event. It is empty while it is still dragged. Text that is pasted into a field stays there. */
+/** The dropped or pasted file or text, which is empty during the drag. Text that is pasted into a field stays there. */
 export function droppedOrPasted(event: Event): File | string | undefined {
   const { dataTransfer, clipboardData } = event as DragEvent & ClipboardEvent;
   if (dataTransfer) event.preventDefault();

@@ -4,6 +4,7 @@ import { isPictureName, type Picture, readFigurePictures, traitsOf } from '../..
 import type { Mark } from '../../diagrams/spotlight.ts';
 import { type ParsedCondition, parseCondition, parseTime } from '../../run/conditions/conditions.ts';
 import { errorAt, hasContent, parseAt } from '../../run/conditions/lines.ts';
+import type { Followed } from '../../stage/panels/stage/sequence-area.ts';
 import { withoutMarkup } from './markup.ts';
 
 const HIDEABLE = ['timers', 'term-numbers', 'roles', 'clients', 'heartbeats', 'legend'];
@@ -14,10 +15,7 @@ export interface ScreenLook {
   /** Words of {@link HIDEABLE}, and names of servers and clients. */
   readonly hidden: readonly string[];
   /** The operation or the time range of the sequence diagram or the timeline; `null` for the latest. */
-  readonly follow:
-    | { readonly client: string; readonly nth: number }
-    | { readonly fromUs: number; readonly toUs: number }
-    | null;
+  readonly follow: Exclude<Followed, { readonly seq: number }>;
   /** Whether the same run under Raft is drawn beside a cluster of two-phase commit. */
   readonly isBesideRaft: boolean;
 }

@@ -28,6 +28,7 @@ export interface FiveReads {
   readonly rows: readonly ReadRow[];
   /** What the answers show, or why there are none. */
   readonly comparison: Comparison;
+  /** Whether a row is stale. The stage asks this without loading the code that judges rows. */
   readonly hasStale: boolean;
   /** Whether no answer is stale yet, and a split could make one so. */
   readonly canDiffer: boolean;

@@ -87,7 +87,7 @@ export interface OpenOptions {
   readonly splitsCases?: boolean;
 }
 
-/** The same scenario with another header or read mode. The author's text stays on the page. */
+/** Options for reopening a scenario with another header or read mode. The author's text stays on the page. */
 export const SAME_AUTHOR: OpenOptions = { preset: null, written: null };
 
 export class Run {

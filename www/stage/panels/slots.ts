@@ -50,7 +50,7 @@ export interface TrialViews {
   latencies(props: PageProps): TemplateResult;
   /** What the picture must show while the panel is open, whatever the sentence is. */
   claims(props: PageProps): Claim[];
-  /** What the results show. It takes the place of the narration. */
+  /** The sentence about the results, which replaces the narration. */
   sentence(state: State): Sentence | null;
   /** The stage's sentence while a trial is played. */
   reworded(said: Sentence, state: State): Sentence;

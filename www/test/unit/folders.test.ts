@@ -25,7 +25,7 @@ const FOLDERS = [
   'embed/',
 ];
 
-/** The same rule holds within each of these lists. A file belongs to the last folder of a list that contains it. */
+/** The orders of subfolders, with the rule of `FOLDERS`. A file belongs to the last folder of a list that contains it. */
 // biome-ignore format: one order in each row
 const ORDERS = [
   ['base/translations/', 'base/engine/', 'base/search/'],

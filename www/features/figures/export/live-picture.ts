@@ -11,7 +11,7 @@ import { figurePicture, figureSvg, type PlannedFigure } from './figure.ts';
 import type { PictureRenderer } from './renderer.ts';
 import type { Theme } from './request.ts';
 
-/** The default. On a page that declares no `color-scheme`, `both` would follow the reader's system, even if the page is always light. */
+/** The default theme of a live picture. On a page that declares no `color-scheme`, `both` would follow the reader's system, even if the page is always light. */
 export const LIVE_PICTURE_THEME: Theme = 'light';
 
 /** An SVG document. `figure` may be planned as a still; the room is that of the controls which its author has chosen. */

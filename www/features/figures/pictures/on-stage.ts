@@ -23,7 +23,7 @@ interface Options {
   readonly needsCluster?: boolean;
   /** Whether the cluster gives way to another picture. */
   readonly isCramped?: boolean;
-  /** It applies unless the scene names an operation. */
+  /** The operation or time range to draw, unless the scene names an operation. */
   readonly follow?: StageRequest['follow'];
   /** Draws the same run under Raft. It applies if the cluster is the only picture. */
   readonly underRaft?: (() => unknown) | undefined;

@@ -7,7 +7,7 @@ import { sayLines } from '../../../run/explain/say-lines.ts';
 import { isReported, resultSentence } from '../../../run/explain/steps/results.ts';
 import type { Scene } from '../../scene/scene.ts';
 
-/** Its text is empty if it has no sentence of its own. */
+/** A moment at which *Next* stops. The text is empty if the stop has no sentence of its own. */
 export interface Stop extends Caption {
   readonly atUs: number;
   /** Whether it is a `say` line. */
