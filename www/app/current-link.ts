@@ -26,8 +26,12 @@ import {
   showsKnownFuture,
 } from '../stage/scene/screen.ts';
 import type { SceneLink } from '../stage/scene/url.ts';
+import { wantsList } from '../stage/state/column.ts';
+import { hasGrid } from '../stage/state/flow.ts';
 import { keptOthers } from '../stage/state/history/history.ts';
 import { talkField } from '../stage/state/history/talk.ts';
+import { hasTask } from '../stage/state/slots.ts';
+import { playsAnswer } from '../stage/state/state.ts';
 import { followsMove, recentWindow } from '../stage/state/time-window.ts';
 import type { AppState } from './state.ts';
 import type { AppStore } from './store.ts';
@@ -68,18 +72,21 @@ export function currentLink(
 
   return () => {
     const scenario = parseScenario(text);
-    const stated = withoutDefaults(scene, {
-      // A link without a time opens at the step `start` or after its last typed move, so time 0 must be stated then.
-      ...(scene.atUs === 0 &&
-        !scene.clip && { atUs: isMoveByMove(scenario) ? scenario.endUs : startUsOf(scenario) }),
-      playing: playsByDefault(scene),
-      ...(!isFigure(scene) && { lang: scene.lang }), // the language is the visitor's
-      window:
-        drawsTime && !scene.clip
-          ? (recentWindow(state) ?? followPlayhead(INITIAL_SCENE.window, scene.atUs, false))
-          : scene.window,
-      ...ofMode.implied,
-    });
+    const stated = withoutDefaults(
+      { ...scene, mode: ofMode.mode ?? scene.mode },
+      {
+        // A link without a time opens at the step `start` or after its last typed move, so time 0 must be stated then.
+        ...(scene.atUs === 0 &&
+          !scene.clip && { atUs: isMoveByMove(scenario) ? scenario.endUs : startUsOf(scenario) }),
+        playing: playsByDefault(scene),
+        ...(!isFigure(scene) && { lang: scene.lang }), // the language is the visitor's
+        window:
+          drawsTime && !scene.clip
+            ? (recentWindow(state) ?? followPlayhead(INITIAL_SCENE.window, scene.atUs, false))
+            : scene.window,
+        ...ofMode.implied,
+      },
+    );
     // Without a window, the recipient's diagram follows the move.
     const { window: _, ...withoutWindow } = stated;
     const hasOwnWindow = !followsMove(state) && followsMove({ ...state, hasOwnWindow: false });
@@ -106,8 +113,17 @@ export function currentLink(
       builtIn,
       ...(isReadersRun(state) && others.length > 0 && { others: ordered }),
     };
-    return { run: ofMode.needsRun ? linked : null, scene: withStatedDrawer({ ...shown, history }, state) };
+    return {
+      run: ofMode.needsRun ? linked : null,
+      scene: withStatedDrawer({ ...shown, ...statedColumn(state), history }, state),
+    };
   };
+}
+
+/** A link to free play always says whether the column is open, because its default depends on the recipient's page. */
+function statedColumn(state: AppState): StatedScene {
+  const isFreePlay = hasGrid(state) && !hasTask(state) && !isPresenting(state) && !playsAnswer(state);
+  return isFreePlay ? { hasFlow: wantsList(state) } : {};
 }
 
 /** States the drawer's tab unless the other fields imply it. */

@@ -19,6 +19,7 @@ import { AT_END } from '../stage/scene/formats.ts';
 import { requestedScene, type SceneRequest } from '../stage/scene/request.ts';
 import {
   hasFigureFields,
+  hasPuzzle,
   isFigure,
   isGuided,
   NO_FIGURE,
@@ -31,6 +32,7 @@ import {
   withEndOf,
 } from '../stage/scene/scene.ts';
 import { asFigureOfCases, isReadersRun, showsKnownFuture } from '../stage/scene/screen.ts';
+import type { UrlParts } from '../stage/scene/url.ts';
 import { fieldsIn } from '../stage/scene/url.ts';
 import { problem } from '../stage/state/actions.ts';
 import type { RunHistory } from '../stage/state/history/history.ts';
@@ -127,6 +129,7 @@ export class LinkOpener {
         inText,
       );
       const isLink = url.fragment !== '';
+      if (leavesColumnToWidth(url, stated)) apply({ type: 'hostChanged', host: { prefersColumn: null } });
       const isLost = text === undefined && found.problem !== undefined;
       const isLesson = stated.mode?.type === 'lesson'; // it opens its run itself
       // An unreadable link must not cost the reader their run, and the default run must not pass for that of a damaged link.
@@ -373,6 +376,14 @@ export class LinkOpener {
     if (!differs || this.#run.text !== shown) return;
     apply(problem({ type: 'runDiffers', theirs: by, ours: engine.version() }));
   }
+}
+
+/** A link to free play without the field `flow` has its column open if the page is wide, whatever the visitor prefers. */
+function leavesColumnToWidth({ query, fragment }: UrlParts, stated: StatedScene): boolean {
+  const parameters = new URLSearchParams(query);
+  const namesRun = fragment !== '' || ['scenario', 'edit', 'view'].some((name) => parameters.has(name));
+  const isFreePlay = withDefaults(stated).mode.type === 'play' && !hasPuzzle(stated) && !stated.isPresenting;
+  return namesRun && isFreePlay && stated.hasFlow === undefined;
 }
 
 /** Whether an author has written the text. Nobody can change a built-in scenario, or the run that a link has recorded. */

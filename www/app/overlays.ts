@@ -23,7 +23,7 @@ import { whyAndWhatHelps } from '../stage/panels/stage/why.ts';
 import { pauseSetting, propertyList } from '../stage/panels/violations.ts';
 import { screenOf } from '../stage/scene/screen.ts';
 import type { SceneLink } from '../stage/scene/url.ts';
-import { offersAnalysis } from '../stage/state/analysis.ts';
+import { offersAnalysis } from '../stage/state/flow.ts';
 import { isSolving } from '../stage/state/slots.ts';
 import type { AppProps } from './state.ts';
 

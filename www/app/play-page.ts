@@ -1,5 +1,6 @@
 // The playground as a page of its own website: it answers the bar, and remembers its run when a link leads away.
 
+import { Stored } from '../base/browser/storage.ts';
 import { Lazy } from '../base/engine/lazy.ts';
 import { t } from '../base/translations/t.ts';
 import { ASK_THE_LOGS } from '../features/ask/state/state.ts';
@@ -10,10 +11,9 @@ import { PRESENT } from '../stage/panels/stage/present-code.ts';
 import { isFigure, isGuided } from '../stage/scene/scene.ts';
 import { isPresenting, isPuzzle } from '../stage/scene/screen.ts';
 import { query } from '../stage/shell/address.ts';
-import { type BarLink, closeMenu, lendBarEnd, linkTo, markPage, offerShare } from '../stage/shell/bar.ts';
+import { type BarLink, closeMenu, linkTo, markPage, offerShare } from '../stage/shell/bar.ts';
 import { carriedScenario } from '../stage/shell/carried.ts';
 import { opensHere } from '../stage/shell/history.ts';
-import { showsBoard } from '../stage/state/flow.ts';
 import { showsOnlyOpening } from '../stage/state/opening.ts';
 import type { ViewModel } from '../stage/state/view-model.ts';
 import { RaftPlayground } from './element.ts';
@@ -22,11 +22,14 @@ import type { AppState } from './state.ts';
 
 const EVENING = new Lazy(() => import('./evening/progress.ts'));
 
+/** Whether the visitor has left *Explain* open. */
+const STORED_COLUMN = new Stored('raft-playground.explain');
+
 export class PlayPage extends RaftPlayground {
   #last: { readonly text: string; readonly page: BarLink } | null = null;
   #storyTitle: string | null = null;
   #isShareInBar = true;
-  #areToolsInBar = false;
+  #prefersColumn = false;
   #showsOpening = false;
   readonly #skipLink = skipLink(() => this.#find('[data-control=skip]')?.click());
 
@@ -39,7 +42,11 @@ export class PlayPage extends RaftPlayground {
     super.connectedCallback();
     if (!this.#isPage) return;
     document.addEventListener('click', this.#clicked);
-    this.setHost({ isOnEvening: this.state.home !== '' && query().has('evening') });
+    this.#prefersColumn = STORED_COLUMN.read() === '1';
+    this.setHost({
+      isOnEvening: this.state.home !== '' && query().has('evening'),
+      prefersColumn: this.#prefersColumn,
+    });
     this.#storyTitle = null;
     this.#followStory(null);
     this.#offerShare(true);
@@ -65,13 +72,7 @@ export class PlayPage extends RaftPlayground {
     super.disconnectedCallback();
     document.removeEventListener('click', this.#clicked);
     this.#skipLink.remove();
-    this.#placeTools(false);
     PRESENT.value?.presentOnScreen(this, null, this.act);
-  }
-
-  #placeTools(areInBar: boolean): void {
-    if (areInBar !== this.#areToolsInBar) lendBarEnd(this, areInBar);
-    this.#areToolsInBar = areInBar;
   }
 
   protected override shown(viewModel: ViewModel, state: AppState): void {
@@ -83,13 +84,19 @@ export class PlayPage extends RaftPlayground {
     // A story has its own *Share*, for the panel or variation that it shows.
     const needsShare = title === null;
     if (this.#isPage && needsShare !== this.#isShareInBar) this.#offerShare(needsShare);
-    if (this.#isPage) this.#placeTools(showsBoard(viewModel, state));
+    if (this.#isPage) this.#rememberColumn(state.prefersColumn);
     if (this.#isPage) PRESENT.value?.presentOnScreen(this, isPresenting(state) ? state.talk : null, this.act);
     if (this.#isPage && page !== this.#last?.page) markPage(page);
     if (this.#isPage) this.#guideFocus(showsOnlyOpening(viewModel, state) && scene.overlay === null);
     if (this.#isPage && page !== 'logs' && !isFigure(scene)) helpers.stageShown?.();
     if (this.#isPage && state.home !== '') this.#followVisit(viewModel, state, page);
     this.#last = { text: viewModel.text, page };
+  }
+
+  #rememberColumn(isOpen: boolean | null): void {
+    if (isOpen === null || isOpen === this.#prefersColumn) return;
+    this.#prefersColumn = isOpen;
+    STORED_COLUMN.write(isOpen ? '1' : null);
   }
 
   /** Remembers the opening, and leads to *Learn*. The single-file page does neither. */

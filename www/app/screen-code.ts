@@ -13,7 +13,6 @@ import { EVENT_ACTIONS } from '../stage/controller/event-actions-code.ts';
 import { HISTORY } from '../stage/controller/history-code.ts';
 import { DRAWER } from '../stage/panels/drawer/load.ts';
 import { PARTS } from '../stage/panels/on-demand.ts';
-import { GRID } from '../stage/panels/stage/grid-code.ts';
 import { PRESENT } from '../stage/panels/stage/present-code.ts';
 import { CHANGE_NAME } from '../stage/panels/undo-button.ts';
 import { expectedScene } from '../stage/scene/request.ts';
@@ -75,7 +74,7 @@ export async function loadForOpening(opening: Opening, isEmbedded: boolean): Pro
   await Promise.all([
     loadForFirstPicture(screen),
     loadAll(isOpening ? [] : [VIEW_DETAILS, FIGURE_TEXT]),
-    loadAll(isFullStage({ scene, isEmbedded }) && !isOpening ? [GRID, PARTS.tools, STOPS] : []),
+    loadAll(isFullStage({ scene, isEmbedded }) && !isOpening ? [PARTS.tools, STOPS] : []),
     loadAll(screen.isWholePage && !isOpening ? [HISTORY] : []),
     loadAll(drawerOf({ scene, isEmbedded }) === 'none' && !singleViewOf({ scene }) ? [] : [DRAWER]),
     loadAll(scene.isPresenting && !isEmbedded ? [PRESENT] : []),
@@ -107,7 +106,7 @@ export async function loadForFirstClick(state: State): Promise<void> {
     GESTURE_EFFECTS,
     EVENT_ACTIONS,
     PARTS.cards,
-    ...(isFull ? [GRID, PARTS.tools, STOPS] : []),
+    ...(isFull ? [PARTS.tools, STOPS] : []),
   ]);
   await loadAll([
     PARTS.yourRun,

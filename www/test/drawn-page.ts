@@ -10,7 +10,6 @@ import { modules } from '../base/engine/compiled.ts';
 import { LOADERS } from '../features/figures/pictures/load.ts';
 import { DRAWER } from '../stage/panels/drawer/load.ts';
 import { MORE } from '../stage/panels/more/load.ts';
-import { GRID } from '../stage/panels/stage/grid-code.ts';
 import { PRESENT } from '../stage/panels/stage/present-code.ts';
 import { layoutFor } from '../stage/state/layout.ts';
 import { STOPS } from '../stage/state/stops/load.ts';
@@ -27,7 +26,6 @@ export async function loadPage() {
   modules.fetch = async (address) =>
     new Response(readFileSync(`www/pkg/${/\w+\.wasm/.exec(String(address))?.[0]}`));
   const parts = [
-    GRID,
     DRAWER,
     STOPS,
     PRESENT,

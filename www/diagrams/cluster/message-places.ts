@@ -76,6 +76,23 @@ function withQueues({ frame, ui }: Scene, atUs: number): { message: MessageFrame
   return [...drawn.values()];
 }
 
+/** Of the copies that a server sends at once, only the last to arrive keeps its label, so that the label does not jump to another. */
+function oncePerBroadcast<Flying extends Pick<PlacedMessage, 'message' | 'words'>>(
+  speaking: readonly Flying[],
+  ui: Ui,
+): Flying[] {
+  const isOutlasted = ({ message, words }: Flying) =>
+    speaking.some(({ message: other, words: same }) => {
+      const isCopy = same === words && other.from === message.from && other.sentUs === message.sentUs;
+      return (
+        isCopy && other.heldUs === null && (other.arrivesUs - message.arrivesUs || other.id - message.id) > 0
+      );
+    });
+  return speaking.filter(
+    (one) => one.message.heldUs !== null || isSelected(one.message, ui) || !isOutlasted(one),
+  );
+}
+
 /** On the stage, messages say what they contain. Those choose their places first, and one that finds none becomes a shape. */
 export function placeMessages(scene: Scene, lettering: readonly Box[], atUs: number): Traffic {
   const { frame, layout, ui } = scene;
@@ -90,6 +107,7 @@ export function placeMessages(scene: Scene, lettering: readonly Box[], atUs: num
   });
   const worded = new Map<MessageFrame, { at: Place; words: string; box: Box }>();
   let speaking = ui.isOnStage ? flying.filter(({ words }) => words !== '') : [];
+  if (ui.labelsBroadcastsOnce) speaking = oncePerBroadcast(speaking, ui);
   if (isCrowded(speaking.length, scene))
     speaking = speaking.filter(
       ({ message, isWaiting }) => isWaiting || message.heldUs !== null || isSelected(message, ui),

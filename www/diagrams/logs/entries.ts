@@ -23,7 +23,7 @@ import {
 import { round } from '../geometry.ts';
 import { repeat } from '../repeat.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
-import { emphasisOfEntry, spokenEmphasis } from '../spotlight.ts';
+import { emphasisOfEntry, isNamed, spokenEmphasis } from '../spotlight.ts';
 import { serverColour, termClass, type Ui } from '../types.ts';
 import {
   cellAt,
@@ -126,7 +126,9 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
   const hasTerm = hasOnlyTerms || (!s.twoPhase && !isHidden(ui, 'term-numbers'));
   const isSettled = isCommitted && index <= settledIndex && emphasis !== 'marked' && !isWrong;
+  const isBlank = cell.kind === 'noop' && !isNamed('no-ops', ui.spotlight);
   const state = [
+    isBlank,
     isSettled,
     storage,
     isCommitted,
@@ -142,7 +144,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   ];
   return guard([s.id, index, term, text, grid.cell.width, grid.cell.height, hasOnlyTerms, ...state], () => {
     const isRound = cell.kind === 'configuration';
-    const texts = entryTexts(cell, ui);
+    const texts = isBlank ? [''] : entryTexts(cell, ui);
     const content = `${isRound ? 'voters ' : ''}${text}`;
     // On the stage, the term precedes the content as it does in the cell (WCAG 2.5.3).
     const withTerm = ui.isEnlarged

@@ -7,7 +7,7 @@ import { placeBar } from '../../stage/shell/bar.ts';
 import { visitorLanguage } from '../../stage/shell/language.ts';
 import { loadFailure } from '../../stage/shell/load-failure.ts';
 import { layoutFor } from '../../stage/state/layout.ts';
-import { isLow, isStacked } from '../../stage/state/page-shape.ts';
+import { gridClasses, isLow } from '../../stage/state/page-shape.ts';
 
 /** Other websites add these parameters to their links. Any other one may choose what the page shows. */
 const TRACKING = /^(utm_\w+|ref|\w+clid)$/;
@@ -26,7 +26,9 @@ const isPlain =
 if (isPlain && isEnglish && keptRun.read() === null && !isPastOpening()) {
   const measure = () => ({ width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight });
   const arrange = (size: Size) =>
-    picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size));
+    picture
+      ?.querySelector('.stage-main')
+      ?.setAttribute('class', `stage-main ${gridClasses(size)} detail-none view-logs`);
   const size = measure();
   picture?.firstElementChild?.classList.add(layoutFor(size), ...(isLow(size) ? ['low'] : []));
   arrange(size);

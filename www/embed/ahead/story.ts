@@ -14,13 +14,25 @@ import { sentenceOf, showing } from '../../stage/state/sentence.ts';
 import { INITIAL_STATE } from '../../stage/state/state.ts';
 import type { ViewModel } from '../../stage/state/view-model.ts';
 import footer from '../../stage/style/footer.css?inline';
+import grid from '../../stage/style/stage-grid.css?inline';
+import wide from '../../stage/style/stage-wide.css?inline';
 import titleRow from '../../stage/style/title-row.css?inline';
 import { markupOf } from './markup.ts';
 import story from './story.css?inline';
 import { STAGE_STYLES } from './styles.ts';
 
 /** The classes that `reveal.ts` may add. */
-const LAYOUTS = ['wide', 'medium', 'narrow', 'low', 'stacked', 'pressed'];
+const LAYOUTS = [
+  'wide',
+  'medium',
+  'narrow',
+  'low',
+  'grid-two-columns',
+  'grid-upright',
+  'grid-sideways',
+  'tight',
+  'pressed',
+];
 
 const SHAPE_STYLES = Object.entries(STORY_SHAPES)
   .flatMap(([name, shapes]) => choiceAmong(name, shapes))
@@ -29,7 +41,7 @@ const SHAPE_STYLES = Object.entries(STORY_SHAPES)
 export const markup = await draw();
 
 /** The element's styles, for a part of the document. */
-export const styles = `[slot=first-picture]{${used(STAGE_STYLES + SHAPE_STYLES + titleRow + footer + story).replace(/:host\((.*?)\)|:host|:root/g, '&$1')}}`;
+export const styles = `[slot=first-picture]{${used(STAGE_STYLES + SHAPE_STYLES + titleRow + footer + grid + wide + story).replace(/:host\((.*?)\)|:host|:root/g, '&$1')}}`;
 
 /** Leaves out the rules that need a class which the picture does not have, because the picture waits for its style sheet. */
 function used(css: string): string {
@@ -81,11 +93,11 @@ async function draw(): Promise<string> {
   const { frame } = viewModel;
   const props = { viewModel, state: INITIAL_STATE, dispatch: () => {} };
   const shown = showing(sentenceOf(viewModel), viewModel);
-  return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story opening">
+  return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
     <section class="bar title-row" aria-label="Tools">${scenarioTitle(props)}</section>
-    <main class="stage-main">
+    <main class="stage-main stage-grid grid-wide roomy detail-none view-logs">
       <div class="stage-footer">${mainControls(props)}${starting}<div class="timeline-row"></div></div>
-      <div class="stage-picture" role="img" aria-label="A cluster of ${frame.servers.length} servers">${inAllShapes('cluster', shown)}${inAllShapes('logs', shown)}</div>
+      <div class="stage-cells" role="img" aria-label="A cluster of ${frame.servers.length} servers">${inAllShapes('cluster', shown)}${inAllShapes('logs', shown)}</div>
       ${stageText(sentenceOf(viewModel))}
     </main>
   </div></div>`);

@@ -50,8 +50,7 @@ export function readCourse({ way, read }: ReadRow, question: ReadQuestion, lengt
     <svg viewBox="0 0 100 100" preserveAspectRatio="none">${lines}</svg>
     ${marker('sent')}${marker('answer')}${arrivals.map(head)}
     ${crosses.map(({ x, y }) => svg`<svg x="${x}%" y="${y}%"><path class="loss" d=${CROSS} /></svg>`)}
-  </svg>
-  ${asksNobody ? html`<span class="asks-nobody" aria-hidden="true">${t('# asks nobody', question.server)}</span>` : nothing}`;
+  </svg>`;
 }
 
 /** For a picture of a known size. */

@@ -2,14 +2,15 @@
 
 import { clusterState, stateWithMessages } from '../../base/engine/cluster-state.ts';
 import { isRefusal, type SessionView } from '../../base/engine/engine.ts';
-import { type Frame, ONE_BY_ONE } from '../../generated/engine.ts';
+import type { Frame } from '../../generated/engine.ts';
 import { comparisonOf, hasStale, type ReadRow, whyNoWays } from '../../run/explain/five-reads.ts';
 import { serverNumber } from '../../run/explain/format.ts';
-import { currentConfiguration, leaderOf } from '../../run/explain/quorum.ts';
+import { leaderOf } from '../../run/explain/quorum.ts';
 import { type ReadQuestion, reasonOf, valueOn } from '../../run/explain/read-reasons.ts';
 import { WAYS, type Way } from '../../run/explain/ways-to-read.ts';
 import {
   askers,
+  isNewClient,
   keysOf,
   questionAt,
   readCommands,
@@ -17,34 +18,36 @@ import {
 } from '../../run/scenario/read-question.ts';
 import type { FiveReads } from './state.ts';
 
-/** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
-const suitsASplit = (frame: Frame): boolean =>
-  currentConfiguration(frame).voters.length >= 3 && frame.servers.length <= ONE_BY_ONE;
-
 /** The five answers to a question at the playhead. The session does not change. */
 export function askFiveWays(
   session: SessionView,
   wish: Partial<ReadQuestion>,
-): Omit<FiveReads, 'played' | 'readCase' | 'canReturn'> {
+): Omit<FiveReads, 'played' | 'cases'> {
   const frame = stateWithMessages(session);
   const question = questionAt(frame, wish);
-  const asked = { atUs: frame.atUs, seq: frame.seq, question, clients: askers(frame), keys: keysOf(frame) };
+  const asked = {
+    atUs: frame.atUs,
+    seq: frame.seq,
+    question,
+    clients: askers(frame),
+    keys: keysOf(frame),
+    moves: [],
+    hasNewClient: isNewClient(frame, question.client),
+  };
   const none = (text: string) => ({
     ...asked,
     rows: [],
     comparison: { text, aside: null },
     hasStale: false,
-    canDiffer: false,
   });
   const why = whyNoWays(session.scenario()) ?? frame.limit;
   if (why !== null) return none(why);
   try {
     // The copy finds the moment in the history once for all five.
     const rows = inCopy(session, (moment) => WAYS.map((way) => ask(moment, frame, question, way)));
-    const canDiffer = !hasStale(rows) && suitsASplit(frame);
     const newest = newestValue(session, frame, question.key);
     const comparison = comparisonOf(rows, wordedQuestion(frame, question), newest);
-    return { ...asked, rows, comparison, hasStale: hasStale(rows), canDiffer };
+    return { ...asked, rows, comparison, hasStale: hasStale(rows) };
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown;
     return none(thrown.message);

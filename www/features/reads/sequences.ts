@@ -6,7 +6,9 @@ import { sequenceOf } from '../../diagrams/trace-queries/sequence/model.ts';
 import type { ReadRow } from '../../run/explain/five-reads.ts';
 import type { Scene } from '../../stage/scene/scene.ts';
 import { inCopy } from './five-ways.ts';
-import type { FiveReads, StateWithReads } from './state.ts';
+import { goToColumn } from './rehearsal.ts';
+import { chosenCase, columnOf } from './shown-reads.ts';
+import type { FiveReads, ReadColumn, StateWithReads } from './state.ts';
 
 /** A row of Compare reads, played in a copy of the run. */
 export interface PlayedRead {
@@ -19,30 +21,32 @@ export interface PlayedRead {
 const ofRows = new WeakMap<ReadRow, PlayedRead | null>();
 
 /** The read whose messages the scene shows. */
-export function shownRead(
-  session: SessionView,
-  { scene, fiveReads: reads }: StateWithReads,
-): PlayedRead | null {
-  const row = reads?.rows.find(({ way }) => way === scene.messagesOf);
-  if (!reads || !row) return null;
-  if (!ofRows.has(row)) ofRows.set(row, playRow(session, reads, row));
+export function shownRead(session: SessionView, state: StateWithReads): PlayedRead | null {
+  const reads = state.fiveReads;
+  const column = reads && columnOf(reads, chosenCase(state));
+  const row = column?.rows.find(({ way }) => way === state.scene.messagesOf);
+  if (!reads || !column || !row) return null;
+  if (!ofRows.has(row))
+    ofRows.set(
+      row,
+      atMomentOf(reads, session, (copy) => playRow(copy, column, row)),
+    );
   return ofRows.get(row) ?? null;
 }
 
-function playRow(session: SessionView, reads: FiveReads, { commands }: ReadRow): PlayedRead | null {
-  return atMomentOf(reads, session, (copy) => {
-    // The row's own times may not fit this copy. A read at a scenario's `end` begins 1 µs after it, and playing a row removes that `end`.
-    const { beganUs, endedUs } = copy.tryRead(commands);
-    if (beganUs === null) return null;
-    copy.branchWith(commands);
-    copy.seek(endedUs);
-    const op = copy
-      .lanes(beganUs, beganUs)
-      .ops.findLast(({ client, invokedUs }) => client === reads.question.client && invokedUs === beganUs);
-    if (!op) return null;
-    const sequence = sequenceOf(copy, { follow: { seq: op.seq }, range: { fromUs: beganUs, toUs: endedUs } });
-    return { sequence, text: copy.text(), follow: { client: op.client, nth: op.nth } };
-  });
+function playRow(copy: SessionView, column: ReadColumn, { commands }: ReadRow): PlayedRead | null {
+  goToColumn(copy, column);
+  // The row's own times may not fit this copy. A read at a scenario's `end` begins 1 µs after it, and playing a row removes that `end`.
+  const { beganUs, endedUs } = copy.tryRead(commands);
+  if (beganUs === null) return null;
+  copy.branchWith(commands);
+  copy.seek(endedUs);
+  const op = copy
+    .lanes(beganUs, beganUs)
+    .ops.findLast(({ client, invokedUs }) => client === column.question.client && invokedUs === beganUs);
+  if (!op) return null;
+  const sequence = sequenceOf(copy, { follow: { seq: op.seq }, range: { fromUs: beganUs, toUs: endedUs } });
+  return { sequence, text: copy.text(), follow: { client: op.client, nth: op.nth } };
 }
 
 /** Uses a copy of the moment of the rows, even if the run has since begun to play one of them. */

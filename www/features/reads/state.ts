@@ -11,37 +11,52 @@ import type { Action, Report } from '../../stage/state/actions.ts';
 import type { State } from '../../stage/state/state.ts';
 import type { FeatureChanges } from '../../stage/state/update.ts';
 import { inPlay } from '../../stage/state/update-scene.ts';
+import type { RehearsedMove } from './rehearsal.ts';
 
-/** Replay the run with leases, go back to when a leader without a majority still had its lease, or make a lease read stale. */
-export type LeaseExperiment = 'replay' | 'rewind' | 'break';
+export type CaseName = NonNullable<ModeOf<'play'>['readCase']>;
 
-/** One question, asked in five copies of one moment. */
-export interface FiveReads {
+/** A column of *Compare reads*: one question, asked in five copies of one moment. */
+export interface ReadColumn {
+  /** What leads from the visitor's moment to this one. */
+  readonly moves: readonly RehearsedMove[];
   readonly atUs: number;
+  readonly question: ReadQuestion;
+  /** Whether the client joins the run for this read. */
+  readonly hasNewClient: boolean;
+  /** Empty if the question cannot be asked. */
+  readonly rows: readonly ReadRow[];
+}
+
+export interface ReadCase extends ReadColumn {
+  /** The leader that commits a write without the asked server, and that write, such as `x=2`. */
+  readonly writer: string;
+  readonly written: string;
+}
+
+/** Why a case cannot be played. */
+export type CaseObstacle = 'size' | 'noLeader' | 'notReplaced' | 'noWrite' | 'limit';
+
+/** A cell of the table. Without a case, it is in the column *Now*. */
+export interface ReadCell {
+  readonly way: Way;
+  readonly readCase: CaseName | null;
+}
+
+/** The table of *Compare reads*. Its own column is the present moment. */
+export interface FiveReads extends ReadColumn {
   /** The number of the next event at that moment. */
   readonly seq: number;
-  readonly question: ReadQuestion;
   /** The clients that could ask at that moment, and the keys that were in use. */
   readonly clients: readonly string[];
   readonly keys: readonly string[];
-  /** Empty if the question cannot be asked. */
-  readonly rows: readonly ReadRow[];
   /** What the answers show, or why there are none. */
   readonly comparison: Comparison;
   /** Whether a row is stale. The stage asks this without loading the code that judges rows. */
   readonly hasStale: boolean;
-  /** Whether no answer is stale yet, and a split could make one so. */
-  readonly canDiffer: boolean;
-  /** A write to offer, such as `x=1`, if no way finds a value. */
-  readonly firstWrite?: string;
-  /** What the stage offers to do with leases at this moment. */
-  readonly leaseExperiments?: readonly LeaseExperiment[];
-  /** The row that the run plays. As long as it does, the rows stay those of the earlier moment. */
-  readonly played: Way | null;
-  /** The name of the prepared case, if this moment is one. */
-  readonly readCase: string | null;
-  /** Whether the reader has left a run for that case. */
-  readonly canReturn: boolean;
+  /** The other columns, as far as they have been played. */
+  readonly cases: Readonly<Partial<Record<CaseName, ReadCase | CaseObstacle>>>;
+  /** The cell that the run plays. As long as it does, the table stays that of the earlier moment. */
+  readonly played: ReadCell | null;
 }
 
 /** The latencies of a whole run in each read mode. */
@@ -71,14 +86,9 @@ export type ReadsAction =
   | { readonly type: 'readModeChosen'; readonly mode: string; readonly stale: StaleRead | null }
   /** The reader or a link chooses who asks whom for what in Compare reads. */
   | { readonly type: 'readWished'; readonly wish: ModeOf<'play'>['read'] }
-  | { readonly type: 'readPlayed'; readonly way: Way }
-  /** Cuts a server off and writes on the other side, so that the ways to read differ. */
-  | { readonly type: 'readsMadeToDiffer' }
-  | { readonly type: 'leaseExperimentChosen'; readonly experiment: LeaseExperiment }
-  /** Writes the key that Compare reads has not found. */
-  | { readonly type: 'firstWriteRequested' }
-  /** Opens a prepared case of Compare reads. `null` is the reader's own run. */
-  | { readonly type: 'readCaseChosen'; readonly name: string | null };
+  | ({ readonly type: 'readPlayed' } & ReadCell)
+  /** Chooses the column whose messages the table shows. */
+  | { readonly type: 'readCaseChosen'; readonly readCase: CaseName | null };
 
 export type ReadsReport =
   | { readonly type: 'fiveReadsAsked'; readonly fiveReads: FiveReads }
@@ -100,6 +110,9 @@ export function updateReads(
       return { fiveReads: action.fiveReads };
     case 'readWished':
       return { scene: inPlay(scene, { read: action.wish }) };
+    case 'readPlayed':
+    case 'readCaseChosen':
+      return { scene: inPlay(scene, { readCase: action.readCase }) };
     case 'readsCompared':
       return { reads: { ...reads, table: action.table, running: action.running } };
     case 'latencyPointed':

@@ -8,7 +8,7 @@ import type { TrialViews } from '../../stage/panels/slots.ts';
 import type { Action } from '../../stage/state/actions.ts';
 import type { Sentence } from '../../stage/state/sentence.ts';
 import type { Trials } from '../../stage/state/slots.ts';
-import { fiveReadsIn, panelSentence } from './shown-reads.ts';
+import { chosenCase, fiveReadsIn, toldReads } from './shown-reads.ts';
 import type { ReadsAction, ReadsProps, StateWithReads } from './state.ts';
 
 export const LATENCIES = styled(() => import('./latencies.ts'));
@@ -17,17 +17,9 @@ export const READS_PANEL = styled(() => import('./five-reads.ts'));
 const drawLatencies = ({ viewModel, state, dispatch }: ReadsProps): TemplateResult =>
   withPart(LATENCIES, ({ reads }) => reads(viewModel, state, dispatch));
 
-function treatmentOf(action: Action | ReadsAction): 'translate' | 'ask' | undefined {
-  if (action.type === 'firstWriteRequested') return 'translate';
-  const breaksLease = action.type === 'leaseExperimentChosen' && action.experiment === 'break';
-  return breaksLease || action.type === 'readPlayed' || action.type === 'readsMadeToDiffer'
-    ? 'ask'
-    : undefined;
-}
-
-/** Below a highlighted row, the result of any read looks like that row's. So the result of a read in another mode names its mode. */
+/** Beside a highlighted cell, the result of any read looks like that cell's. So the result of a read in another mode names its mode. */
 function withReadMode(said: Sentence, state: StateWithReads): Sentence {
-  const played = fiveReadsIn(state)?.played;
+  const played = fiveReadsIn(state)?.played?.way;
   return (played && READS_PANEL.value?.withOtherMode(said, played)) || said;
 }
 
@@ -39,11 +31,14 @@ function panelClaims({ state, viewModel }: ReadsProps): Claim[] {
   return reads?.rows.length ? readClaims(reads.question.key, hasLeases) : [];
 }
 
+export function panelSentence(state: StateWithReads): Sentence | null {
+  const reads = toldReads(state);
+  return reads && (READS_PANEL.value?.tableSentence(reads, chosenCase(state)) ?? reads.comparison);
+}
+
 export const READ_TRIALS: Trials = {
   foundStale: ({ fiveReads }: StateWithReads) => fiveReads?.hasStale === true,
-  treatmentOf,
-  moves: ({ fiveReads }: StateWithReads) =>
-    fiveReads?.firstWrite ? [['write', fiveReads.question.client, fiveReads.firstWrite]] : null,
+  givesCommands: ({ type }: Action | ReadsAction) => type === 'readPlayed',
 };
 
 export const READ_VIEWS: TrialViews = {

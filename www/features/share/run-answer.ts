@@ -14,7 +14,8 @@ import { chooseSentence, sentenceOf } from '../../stage/state/sentence.ts';
 import { stagePanelOf } from '../../stage/state/state.ts';
 import { STOPS } from '../../stage/state/stops/load.ts';
 import { briefLinesAt } from '../figures/state/brief-answer.ts';
-import { fiveReadsIn, panelSentence } from '../reads/shown-reads.ts';
+import { fiveReadsIn } from '../reads/shown-reads.ts';
+import { panelSentence } from '../reads/trials.ts';
 import { type AnswerOffer, type AnswerOptions, looksChinese, ownWords } from './answer-options.ts';
 import type { ShareTab } from './form.ts';
 import { withoutEnd } from './recap.ts';
@@ -51,7 +52,7 @@ export const stageSentence = ({ viewModel }: ShareProps): string => withAside(se
 
 /** While *Compare reads* is open, the stage tells what the reads show. A story and a figure tell the run instead. */
 function sentenceOfReads({ viewModel, state }: ShareProps): string {
-  const played = fiveReadsIn(state)?.played;
+  const played = fiveReadsIn(state)?.played?.way;
   const said = panelSentence(state) ?? chooseSentence(viewModel);
   return withAside(sentenceOf(viewModel, played ? withOtherMode(said, played) : said));
 }

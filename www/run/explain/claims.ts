@@ -45,7 +45,7 @@ export type Claim =
   | { readonly type: 'apart'; readonly names: Names };
 
 /** What a story can leave out of the picture until it has named it. */
-export type Thing = 'clients' | 'timers' | 'heartbeats' | 'terms' | 'commits';
+export type Thing = 'clients' | 'timers' | 'heartbeats' | 'terms' | 'commits' | 'no-ops';
 
 /** One or two short sentences, and what they claim. */
 export interface Statement extends Caption {

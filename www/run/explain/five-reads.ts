@@ -8,7 +8,7 @@ import type { Statement } from './claims.ts';
 import { duration } from './format.ts';
 import { writtenValue } from './operation.ts';
 import { shortened } from './operation-result.ts';
-import { named, phraseOf, verbatim } from './phrases.ts';
+import { phraseOf, verbatim } from './phrases.ts';
 import { type ReadQuestion, type Reason, reachText, reasonText } from './read-reasons.ts';
 import type { StaleAnswer } from './stale-answer.ts';
 import { staleSentence } from './stale-sentence.ts';
@@ -68,10 +68,18 @@ export function answerText(
   if (read.outcome?.type === 'Failed') return text('refused');
   if (verdictOf(read) === 'unanswered')
     return text(way === 'read-index' || way === 'log' ? 'waits, never stale' : 'waits');
+  return text('#, after #', readValue(read, key, text), roughly(tookUs(read)));
+}
+
+/** The value that a read has returned, such as `x=1`. */
+export function readValue(
+  read: TriedRead,
+  key: string,
+  text: (label: string, ...values: string[]) => string,
+): string {
   const value = valueIn(read);
   const state = value === null ? text('no #', key) : text('#=#', key, value);
-  const brief = state.length <= LONGEST_STATE ? state : shortened(value ?? text('no value'), LONGEST_STATE);
-  return text('#, after #', brief, roughly(tookUs(read)));
+  return state.length <= LONGEST_STATE ? state : shortened(value ?? text('no value'), LONGEST_STATE);
 }
 
 /** The different answers that are not stale. There are several only while the key is being written. */
@@ -79,31 +87,8 @@ const freshValues = (rows: readonly ReadRow[]): (string | null)[] => [
   ...new Set(having('fresh', rows).map(({ read }) => valueIn(read))),
 ];
 
-export const findNoValue = (rows: readonly ReadRow[]): boolean =>
-  rows.length > 0 && rows.every(({ read }) => verdictOf(read) === 'fresh' && valueIn(read) === null);
-
-export const nothingToRead = (key: string): Comparison =>
-  narrated(
-    phraseOf('there is no # to read yet', verbatim(key)),
-    phraseOf('write a value first, then compare five ways to read it'),
-  );
-
-/** Whether ReadIndex gets no answer because the client reaches no majority. */
-export const lacksMajority = (rows: readonly ReadRow[]): boolean =>
-  rows.some(({ way, reason }) => way === 'read-index' && reason.kind === 'no-majority');
-
-/** For the moment of the move that took the leader's majority. */
-export const leaseOutlastsMajority = (leader: string): Comparison =>
-  narrated(
-    phraseOf('# still answers a lease read, while ReadIndex waits for a majority', named(leader)),
-    phraseOf(
-      'the run is paused at the moment when # lost its majority, because its lease expires soon after',
-      named(leader),
-    ),
-  );
-
 /** `two modes`, or only `two` in a later part of a sentence. */
-function someModes(count: number, isFirst = true): Phrase {
+export function someModes(count: number, isFirst = true): Phrase {
   if (count === WAYS.length) return phraseOf('all five modes');
   if (isFirst) return count === 1 ? phraseOf('one mode') : phraseOf('# modes', numberOf(count));
   return phraseOf('#|modes', numberOf(count));

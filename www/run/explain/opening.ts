@@ -56,6 +56,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
   },
   {
     atUs: 360_000,
+    names: ['no-ops'],
     ...narrated(
       phraseOf('Each row is a server’s log of changes'),
       phraseOf('A # changes nothing', phraseOf('#|noop', verbatim('no-op'))),

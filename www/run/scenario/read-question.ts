@@ -8,35 +8,6 @@ import type { ReadQuestion } from '../explain/read-reasons.ts';
 import type { Way } from '../explain/ways-to-read.ts';
 import { ask, partition, set } from './commands.ts';
 
-/** A moment of a built-in scenario at which some ways to read fail. */
-export interface ReadCase {
-  readonly name: string;
-  readonly scenario: string;
-  readonly atUs: number;
-  readonly question: ReadQuestion;
-}
-
-const readCase = (
-  name: string,
-  scenario: string,
-  atUs: number,
-  client: string,
-  server: string,
-): ReadCase => ({
-  name,
-  scenario,
-  atUs,
-  question: { client, server, key: 'x' },
-});
-
-/** From one case to the next, one more way returns a stale value. */
-export const READ_CASES: readonly ReadCase[] = [
-  readCase('All is well', 'leader-local-read', 550_000, 'C1', 'S1'),
-  readCase('A follower lags', 'stale-read', 799_000, 'C2', 'S3'),
-  readCase('Leader cut off', 'leader-local-read', 1_599_000, 'C1', 'S1'),
-  readCase('Clocks drift', 'lease-beyond-drift', 705_900, 'C1', 'S1'),
-];
-
 const MOST_CLIENTS = 9;
 
 const exists = ({ clients }: Frame, client: string): boolean => clients.some(({ id }) => id === client);

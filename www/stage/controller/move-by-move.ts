@@ -16,7 +16,8 @@ import { movesFor } from '../moves/typed/from-commands.ts';
 import type { Move } from '../moves/typed/kinds.ts';
 import { type Action, type MoveAction, problem } from '../state/actions.ts';
 import type { Change } from '../state/history/history.ts';
-import { slots } from '../state/slots.ts';
+import { isSmall } from '../state/page-shape.ts';
+import { hasTask, slots } from '../state/slots.ts';
 import { stagePanelOf, UNDO_SWITCHING_ON } from '../state/state.ts';
 import type { Run } from './run.ts';
 import type { Store } from './store.ts';
@@ -84,10 +85,7 @@ export class MoveByMove {
 
   #translate(session: Session, action: Action): void {
     const position = this.#position(session);
-    const moves =
-      'commands' in action
-        ? movesFor(action.commands, endOf(position, session).frame)
-        : (slots.trials?.moves(this.#store.state) ?? null);
+    const moves = 'commands' in action ? movesFor(action.commands, endOf(position, session).frame) : null;
     if (moves === null) this.#store.apply(problem({ type: 'timeWillRun' }));
     else if (moves.length > 0) this.#make(session, { moves });
   }
@@ -131,12 +129,19 @@ export class MoveByMove {
     let change: Change = UNDO_SWITCHING_ON;
     if (moves.length > 0) change = { kind: 'command', label: label ?? this.#labelOf(moves) };
     const beforeUs = isMoveByMove(run.scenario) && scene.playing ? run.scenario.endUs : scene.atUs;
+    const opensColumn = !isMoveByMove(run.scenario) && this.#hasRoomForColumn();
     run.adopt(session, (text) => run.recorder.moveMade(text, change, beforeUs));
     // Another session resets the question of *Compare reads*, which is part of the mode.
     this.#store.apply({
       type: 'sceneChanged',
-      changes: { mode: scene.mode, playing: session.atUs() < endUs },
+      changes: { mode: scene.mode, playing: session.atUs() < endUs, ...(opensColumn && { hasFlow: true }) },
     });
+  }
+
+  /** On a small page the column would cover the logs. A task and a talk open it only on request. */
+  #hasRoomForColumn(): boolean {
+    const { state } = this.#store;
+    return !isSmall(state.page) && !hasTask(state) && !state.scene.isPresenting;
   }
 
   /** The engine replays the whole past, which can be minutes long. */

@@ -29,7 +29,7 @@ const TIMED: Partial<Record<Action['type'], 'translate' | 'ask'>> = {
 
 function treatmentOf(action: Action): 'translate' | 'ask' | undefined {
   if (action.type === 'startChanged' && action.changes.script) return 'ask';
-  return TIMED[action.type] ?? slots.trials?.treatmentOf(action);
+  return slots.trials?.givesCommands(action) ? 'ask' : TIMED[action.type];
 }
 
 export class MoveGuard {

@@ -5,7 +5,7 @@ import { clusterState } from '../../base/engine/cluster-state.ts';
 import { isRefusal, type Session } from '../../base/engine/engine.ts';
 import { hasSteps, startUsOf } from '../../base/engine/scenario.ts';
 import type { Sliced } from '../../base/engine/sliced.ts';
-import type { Scenario, ScenarioFork } from '../../generated/engine.ts';
+import type { Scenario } from '../../generated/engine.ts';
 import type { RunEdit } from '../moves/edits.ts';
 import { planWithFork } from '../moves/fork-plan.ts';
 import { matchingMoment, numberAt } from '../moves/moments.ts';
@@ -17,12 +17,13 @@ import { movesOf } from '../moves/run-moves.ts';
 import { mapByRole, renameBy } from '../moves/server-mapping.ts';
 import { isPresenting } from '../scene/screen.ts';
 import { type Action, problem } from '../state/actions.ts';
-import { hasRoomForFlow } from '../state/flow.ts';
+import { wantsList } from '../state/column.ts';
 import { type Change, newVariation } from '../state/history/history.ts';
 import { type EarlierRow, type EarlierRun, type MoveNotes, NO_MOVE_NOTES } from '../state/move-notes.ts';
-import { hasTask, slots } from '../state/slots.ts';
+import { slots } from '../state/slots.ts';
 import { keepsAuthorsRun } from '../state/start-over.ts';
 import { moveNotesOf, stagePanelOf } from '../state/state.ts';
+import { UNSELECTED } from '../state/update-scene.ts';
 import { returnToAuthorsRun } from './authors-run.ts';
 import { FIRST_SLICE_MS, nextTask, type Run, runSlice, SLICE_MS } from './run.ts';
 import type { Store } from './store.ts';
@@ -79,11 +80,11 @@ export class Replays {
     return progress !== null;
   }
 
-  *#carryOut({ edit, toUs }: EditAction, shown: Session): Sliced {
+  *#carryOut({ edit }: EditAction, shown: Session): Sliced {
     const { scene } = this.#store.state;
     const moveNotes = moveNotesOf(this.#store.state);
     const scenario = shown.scenario();
-    const seenUs = Math.max(shown.atUs(), scene.watchedUs ?? 0, toUs ?? 0);
+    const seenUs = Math.max(shown.atUs(), scene.watchedUs ?? 0);
     const { fork } = scenario;
     const edited = { text: shown.text(), scenario, seenUs, unplayed: moveNotes.unplayed };
     const plan = fork ? planWithFork(edit, edited, fork) : planOf(edit, edited);
@@ -92,25 +93,20 @@ export class Replays {
       return;
     }
     if (edit.type === 'rules' && (plan.moves.length > 0 || plan.afterFork?.length)) this.#showList();
-    const untilUs =
-      toUs === undefined || plan.afterFork ? plan.untilUs : Math.max(toUs, plan.moves.at(-1)?.atUs ?? 0);
-    const result = yield* replay({ ...plan, untilUs }, shown, this.#run.engine, {
+    const result = yield* replay(plan, shown, this.#run.engine, {
       compares: edit.type === 'rules',
     });
     if (result.unplayed) this.#showList();
     const writes = writesIn(result.session.scenario().script);
     const renumbered = [...plan.renumbering].filter(([, write]) => writes.has(write));
     const notes = { ...notesOf(edit, result, shown, moveNotes), edit, renumbered };
-    if (toUs !== undefined)
-      result.session.seek(Math.min(result.session.atUs(), matchingUs(toUs, result, fork)));
     const wish = this.#wishIn(result, edit, shown);
 
     const { apply } = this.#store;
     const { recorder } = this.#run;
     const change = changeOf(edit, plan.label, scenario);
     this.#run.adopt(result.session, (text) => {
-      if (edit.type === 'continue') recorder.moveMade(text, change, this.#store.state.scene.atUs);
-      else if (edit.type === 'startOver') recorder.startedOver(newVariation(0, text), change);
+      if (edit.type === 'startOver') recorder.startedOver(newVariation(0, text), change);
       else recorder.edited(text, change, notes);
     });
     if (isPresenting(this.#store.state) && change.kind === 'replay') {
@@ -120,7 +116,7 @@ export class Replays {
       this.#run.seek(matchingMoment(scene.atUs, scenario, number, this.#run.scenario));
     }
     if (wish) apply(wish);
-    if (toUs !== undefined || result.unplayed || plan.afterFork) apply({ type: 'paused' });
+    if (result.unplayed || plan.afterFork) apply({ type: 'paused' });
   }
 
   /** *Start over* in a variation without moves still removes the other variations, and what was typed into *Share*. */
@@ -134,11 +130,11 @@ export class Replays {
     );
   }
 
-  /** The list tells what other rules have changed, but it may be hidden or behind a tab. An open panel keeps its place. */
+  /** The list tells what other rules have changed, but it may be closed. An open panel keeps its place. */
   #showList(): void {
     const { state, apply } = this.#store;
-    const isOpen = state.scene.hasFlow ?? (hasRoomForFlow(state) && !hasTask(state));
-    if (!isOpen && stagePanelOf(state) === null) apply({ type: 'flowToggled', isOpen: true });
+    if (!wantsList(state) && stagePanelOf(state) === null)
+      apply({ type: 'sceneChanged', changes: { ...UNSELECTED, hasFlow: true } });
   }
 
   /** Keeps the question of *Compare reads*, which another run would reset. */
@@ -146,20 +142,13 @@ export class Replays {
     const { mode } = this.#store.state.scene;
     if (mode.type !== 'play' || mode.panel !== 'reads' || edit.type === 'startOver') return null;
     const { server } = mode.read;
-    if (!server || edit.type === 'continue') return slots.exits.compareReads(mode.read);
+    if (!server) return slots.exits.compareReads(mode.read);
     const previous = played.findLast(({ atUs }) => atUs <= session.atUs())?.servers ?? new Map();
     const mapping = mapByRole(previous, [server], clusterState(shown), clusterState(session));
     return typeof mapping === 'string'
       ? null
       : slots.exits.compareReads({ ...mode.read, server: renameBy(mapping)(server) });
   }
-}
-
-/** The moment of the new run that matches a time of the earlier one. Steps take other times in a replay, so it is the end of a typed move. */
-function matchingUs(earlierUs: number, { played }: ReplayResult, fork: ScenarioFork | null): number {
-  const last = played.findLastIndex(({ atUs, waitedUs }) => atUs - waitedUs <= earlierUs);
-  if (fork && earlierUs >= fork.atUs) return (played[last + 1]?.atUs ?? Infinity) - 1;
-  return earlierUs + (played[last]?.waitedUs ?? 0);
 }
 
 function changeOf(edit: RunEdit, label: string, before: Scenario): Change {

@@ -15,9 +15,7 @@ export type RunEdit =
   /** Appends the unplayed moves to the run. */
   | { readonly type: 'playAgain' }
   /** Removes all moves. The start, the rules and *Move by move* stay. */
-  | { readonly type: 'startOver' }
-  /** Adds several moves at once. `text` is the scenario with them, and `label` is what *Undo* calls them. */
-  | { readonly type: 'continue'; readonly text: string; readonly label: string };
+  | { readonly type: 'startOver' };
 
 /** Moves that the run could go on with. */
 export interface UnplayedMoves {

@@ -21,8 +21,6 @@ export function planWithFork(edit: RunEdit, run: EditedRun, fork: ScenarioFork):
     plan && { ...plan, earlierText: run.text, untilUs: fork.atUs, afterFork: typed };
 
   switch (edit.type) {
-    case 'continue':
-      return planOf(edit, run);
     case 'startOver': {
       if (moves.length === 0) return null;
       const plan = planOf(edit, pastOf(run, fork)) ?? keepingUntil(0, run, fork);

@@ -59,8 +59,6 @@ export function planOf(edit: RunEdit, run: EditedRun): ReplayPlan | null {
       return underRules(edit.rules, run);
     case 'playAgain':
       return run.unplayed && playingAgain(run.unplayed, run);
-    case 'continue':
-      return { ...defaultsFor(run), label: edit.label, baseText: edit.text };
     case 'size':
     case 'system':
       return null;

@@ -7,10 +7,10 @@ import { diagramArea } from '../../diagrams/area.ts';
 import type { RunRows } from '../../diagrams/timeline/run-rows.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { drawerOf, hasMore, screenOf, singleViewOf } from '../scene/screen.ts';
-import { hasGrid, showsBoard } from '../state/flow.ts';
-import { holdsStill, isSmall } from '../state/page-shape.ts';
+import { hasGrid } from '../state/flow.ts';
+import { holdsStill } from '../state/page-shape.ts';
 import { hasTask } from '../state/slots.ts';
-import { stagePanelOf } from '../state/state.ts';
+import { type State, stagePanelOf } from '../state/state.ts';
 import type { PageProps } from './card.ts';
 import { drawerButton } from './drawer/opener.ts';
 import { lines } from './icons.ts';
@@ -37,13 +37,9 @@ export function bottomBar(props: PageProps, { playback, controls, hasTimeline }:
     return drawn ?? (PARTS.timeline.failures > 0 ? placeholder(PARTS.timeline) : html``);
   };
   return html`<div class="stage-footer">${controls}${playback}
-    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${hasTimeline && hasDrawerButton(props) ? drawerButton(props) : nothing}</div>
+    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${hasTimeline && !hasTask(props.state) ? drawerButton(props) : nothing}</div>
   </div>`;
 }
-
-/** A task has this button in its title row, and a small grid has a tab instead. */
-const hasDrawerButton = ({ viewModel, state }: PageProps): boolean =>
-  !hasTask(state) && !(hasGrid(viewModel, state) && isSmall(state.page));
 
 /** More lanes than this would take too much from the cluster. */
 const MOST_LANES = 7;
@@ -54,33 +50,25 @@ const TIMERS_FROM = 560;
 export const laneCount = ({ servers, protocol }: Frame): number =>
   servers.length <= MOST_LANES && protocol === 'raft' ? servers.length : 0;
 
-/** Whether the stage needs the lanes without being asked. */
-function needsLanes({ viewModel, state }: PageProps): boolean {
+/** Whether the timeline has a lane for each server. The grid of a wide page keeps their height for the cluster, and has them beside *Timeouts*. */
+function needsLanes({ state }: PageProps): boolean {
   const { page, scene } = state;
-  const { hasMainControls } = screenOf(state);
   // An open drawer has taken their room.
   if (drawerOf(state) !== 'none') return false;
-  const showsTimers = hasMainControls && stagePanelOf(state) === 'timeouts';
+  const showsTimers = screenOf(state).hasMainControls && stagePanelOf(state) === 'timeouts';
   if (singleViewOf(state) || !holdsStill(page)) return showsTimers && page.height >= TIMERS_FROM;
-  return (
-    hasRoomForLanes(page) && (showsTimers || !(scene.pictures || hasTask(state) || hasGrid(viewModel, state)))
-  );
+  return hasRoomForLanes(page) && !hasGrid(state) && (showsTimers || !scene.pictures);
 }
 
-function rowsWith({ viewModel, state }: PageProps, hasLanes: boolean): RunRows {
-  let text: TimelineText = screenOf(state).isFull ? 'large' : 'small';
-  if (showsBoard(viewModel, state)) text = 'medium';
-  return timelineRows(state.page, hasLanes ? laneCount(viewModel.frame) : 0, text);
+export function rowsBelow(props: PageProps): RunRows {
+  const { viewModel, state } = props;
+  return timelineRows(state.page, needsLanes(props) ? laneCount(viewModel.frame) : 0, timelineTextOf(state));
 }
 
-export const rowsBelow = (props: PageProps): RunRows => rowsWith(props, needsLanes(props));
-
-export const fitsLanes = ({ viewModel, state }: PageProps): boolean =>
-  hasRoomForLanes(state.page) && laneCount(viewModel.frame) > 0 && drawerOf(state) === 'none';
-
-/** The height that the lanes would add. The sentence has it until they open, so that they move no server. */
-export const roomForLanes = (props: PageProps): number =>
-  fitsLanes(props) ? rowsWith(props, true).height - rowsBelow(props).height : 0;
+export function timelineTextOf(state: State): TimelineText {
+  if (hasGrid(state)) return 'medium';
+  return screenOf(state).isFull ? 'large' : 'small';
+}
 
 const ICONS: Readonly<Record<MainAction, TemplateResult>> = {
   write: lines('M8 3v10M3 8h10'),

@@ -132,9 +132,9 @@ export const FIELDS = {
     sinceUs: optional('since', TIME),
     /** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
     selection: optional('select', SELECTION),
-    /** Opens or closes the message flow on the full stage. By default it is open from a width of 1,200 px. A figure uses `show: flow`. */
+    /** Opens or closes the column of *Explain* on the full stage, with the analysis and the message flow. *Share* always writes it. Without it, the column is open from a width of 1,200 px. A figure uses `show: flow`. */
     hasFlow: optional('flow', FLAG),
-    /** The analysis on the full stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
+    /** The analysis in that column. `auto` (the default) shows its most important line, `all` opens the column with all four, and `none` leaves it out. */
     analysis: field('analysis', oneOf(['auto', 'all', 'none']), 'auto'),
     /** The open tab of the drawer below the full stage. With `view=workbench`, the default is `space-time`. */
     drawer: field('drawer', oneOf(DRAWERS), 'none'),
@@ -265,6 +265,8 @@ export const FIELDS = {
     panel: optional('panel', oneOf(['timeouts', 'reads', 'more'])),
     /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
     read: field('read', READ, {}, { inFragment: 'ask' }),
+    /** The column of *Compare reads* whose messages are shown: `follower`, `replaced` or `frozen`. The default is the present moment. */
+    readCase: optional('read-case', oneOf(['follower', 'replaced', 'frozen']), { inFragment: 'readcase' }),
     /** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
     question: optional('question', TEXT),
     /** Names for the clients on the stage, such as `C1=Ann`. Unlike `names`, it does not make a figure. */

@@ -35,13 +35,6 @@ export function closeMenu(): void {
   for (const menu of ['#site-tools', 'nav']) inBar(menu)?.togglePopover?.(false);
 }
 
-/** Leaves the end of the bar free for the tools of an element below it, which places them there itself. */
-export function lendBarEnd(element: Element, isLent: boolean): void {
-  const bar = document.querySelector('.site-bar');
-  bar?.classList.toggle('lends-end', isLent);
-  element.classList.toggle('has-bar-end', bar !== null && isLent);
-}
-
 /** Shows *Share* in the bar, with what it does. `null` hides it. */
 export function offerShare(share: (() => void) | null): void {
   const button = inBar('.site-share');

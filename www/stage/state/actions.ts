@@ -102,8 +102,8 @@ export type Action =
       readonly future: readonly Command[] | string;
       readonly returnUs: number;
     }
-  /** Replays the run with a change. With `toUs`, it then pauses at that time. */
-  | { readonly type: 'runEdited'; readonly edit: RunEdit; readonly toUs?: number }
+  /** Replays the run with a change. */
+  | { readonly type: 'runEdited'; readonly edit: RunEdit }
   | { readonly type: 'replayCancelled' }
   /** Selects the next or previous message. */
   | { readonly type: 'messageStepped'; readonly by: 1 | -1 }

@@ -1,41 +1,33 @@
-// Decides whether the stage shows the message flow, and where.
+// Decides whether the stage offers and shows the message flow and the analysis.
 
-import type { Scene } from '../scene/scene.ts';
 import { isFullStage } from '../scene/screen.ts';
-import { hasEventColumn, hasMoves, hasRoomForFlow } from './column.ts';
+import { hasMoves, offersEvents, selectedRound, wantsList } from './column.ts';
 import { showsOnlyOpening } from './opening.ts';
 import { hasTask } from './slots.ts';
 import { playsAnswer, type State } from './state.ts';
 import type { ViewModel } from './view-model.ts';
 
-export { hasRoomForFlow };
+/** Whether the stage has its grid (panels/stage/grid.ts). A small embed, a single view and the pictures of `show` have none. */
+export const hasGrid = (state: State): boolean => isFullStage(state) && state.scene.pictures === null;
 
-/** Whether the run is the visitor's own, and not the opening, an answer or the pictures of `show`. */
-function isOwnStage(viewModel: ViewModel, state: State): boolean {
-  if (!isFullStage(state) || state.scene.pictures !== null) return false;
-  // An answer about logs hides the writes that only serve to create its entries.
-  return !playsAnswer(state) && !showsOnlyOpening(viewModel, state);
-}
-
-/** Whether the stage has the grid of free play. Otherwise its layout is guided. */
-export const hasGrid = (viewModel: ViewModel, state: State): boolean =>
-  isOwnStage(viewModel, state) && !hasTask(state);
+/** Whether the run is the visitor's own. An answer about logs hides the writes that only serve to create its entries. */
+const isOwnStage = (viewModel: ViewModel, state: State): boolean =>
+  hasGrid(state) && !playsAnswer(state) && !showsOnlyOpening(viewModel, state);
 
 export const offersFlow = (viewModel: ViewModel, state: State): boolean =>
   hasMoves(viewModel.scenario) && isOwnStage(viewModel, state);
 
 export const isFlowOpen = (viewModel: ViewModel, state: State): boolean =>
-  offersFlow(viewModel, state) &&
-  (selectedRound(state.scene) !== undefined ||
-    (state.scene.hasFlow ?? (hasRoomForFlow(state) && !hasTask(state))));
+  offersFlow(viewModel, state) && (selectedRound(state.scene) !== undefined || wantsList(state));
 
-/** Whether the stage is the board: a large picture, and beside it one column with the tools, the analysis and the moves. */
-export const showsBoard = (viewModel: ViewModel, state: State): boolean =>
-  !hasTask(state) &&
-  (hasEventColumn(viewModel.scenario, state) || (hasRoomForFlow(state) && isFlowOpen(viewModel, state)));
+/** Whether the stage has the button *Explain*. A task has *Moves* instead. */
+export const offersColumn = (viewModel: ViewModel, state: State): boolean =>
+  !hasTask(state) && (offersFlow(viewModel, state) || offersEvents(viewModel.scenario, state));
 
-/** The id of the row in which the reader has selected something. */
-export function selectedRound({ selection }: Scene): number | undefined {
-  if (selection?.type === 'round') return selection.seq;
-  return selection?.type === 'message' ? selection.round : undefined;
-}
+/** The analysis would give a task's answer away. */
+export const offersAnalysis = (viewModel: ViewModel, state: State): boolean =>
+  offersFlow(viewModel, state) && !hasTask(state);
+
+/** Whether the column has the analysis when it is open. */
+export const showsAnalysis = (viewModel: ViewModel, state: State): boolean =>
+  state.scene.analysis !== 'none' && offersAnalysis(viewModel, state);

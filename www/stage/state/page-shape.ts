@@ -23,3 +23,19 @@ export const holdsStill = (page: Size): boolean => page.width >= 960 && !isLow(p
 /** Whether the logs, or a panel in their place, are below the cluster. Otherwise they are beside it. */
 export const isStacked = (page: Size): boolean =>
   page.height > page.width || (page.width < 640 && !isLow(page));
+
+/**
+ * How the stage arranges its parts. `wide` has room for a column beside the cluster and the logs, and `two-columns` has not. `upright` has
+ * everything below the cluster. `sideways` is for a low window, and has the controls in a third column.
+ */
+export type Arrangement = 'wide' | 'two-columns' | 'upright' | 'sideways';
+
+export function arrangementOf(page: Size): Arrangement {
+  if (isLow(page)) return 'sideways';
+  if (isStacked(page)) return 'upright';
+  return isSmall(page) ? 'two-columns' : 'wide';
+}
+
+/** The classes by which stage/style/stage-grid.css follows the page's size. */
+export const gridClasses = (page: Size): string =>
+  `stage-grid grid-${arrangementOf(page)} ${isSmall(page) ? 'tight' : 'roomy'}`;

@@ -45,13 +45,6 @@ export const NOTICES = {
   /** A question, which the action `timeReleased` answers. */
   timeWillRun: 'This turns Move by move off, so election timers can fire again.',
   endingNotFound: 'No short sequence of moves leads there from this position.',
-  noLease: 'There is no lease to break, because no leader gets one in time. Try the default timeouts.',
-  leaseholderNotReplaced:
-    'The lease cannot be broken here: without the leader, the other servers do not elect a new one and commit a write in time.',
-  leaseTooShort: 'The lease cannot be broken here: it ends before the old leader can answer a read.',
-  leaseReadNotStale: 'The lease cannot be broken here: the client still gets a correct answer.',
-  readsDoNotDiffer:
-    'After a split, these servers do not commit a new value in time. Try the default timeouts, or one of the prepared cases.',
 };
 
 /** Whether the bar of *Move by move* asks about this problem. */

@@ -4,7 +4,6 @@
 import type { Picture } from '../../diagrams/show.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { ScriptedNarrator } from '../../run/explain/scripted-narrator.ts';
-import type { Move } from '../moves/typed/kinds.ts';
 import type { ModeOf } from '../scene/scene.ts';
 import { isPuzzle } from '../scene/screen.ts';
 import { type Action, problem } from './actions.ts';
@@ -53,10 +52,8 @@ export interface TaskFacts {
 export interface Trials {
   /** Whether a copy has returned a stale value. */
   foundStale(state: State): boolean;
-  /** For an action that gives timed commands: whether *Move by move* may make moves of it, or has to ask. */
-  treatmentOf(action: Action): 'translate' | 'ask' | undefined;
-  /** The moves of an action with the treatment `translate`. */
-  moves(state: State): readonly Move[] | null;
+  /** Whether an action gives timed commands, about which *Move by move* has to ask. */
+  givesCommands(action: Action): boolean;
 }
 
 /** The actions of the buttons that lead to a feature. The stage only passes them on. */

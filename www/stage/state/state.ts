@@ -63,6 +63,8 @@ export interface Host {
   readonly isPinned: boolean;
   /** Whether the reader prefers reduced motion. */
   readonly prefersStill: boolean;
+  /** Whether the visitor has last left *Explain* open. `null` in an embed, and after a link without the field `flow`. */
+  readonly prefersColumn: boolean | null;
   /** Whether a diagram is being drawn for a file. */
   readonly isFile?: boolean;
   /** Whether the playhead is being dragged along the timeline. */
@@ -213,6 +215,7 @@ export const INITIAL_STATE: State = {
   isPinned: false,
   prefersStill: false,
   isScrubbing: false,
+  prefersColumn: null,
   scene: INITIAL_SCENE,
   recap: null,
   problem: null,

@@ -14,7 +14,6 @@ import {
 import { hasDrawer, hasMore, isNarrated, screenOf, shownTabOf, singleViewOf } from '../scene/screen.ts';
 import { SPEEDS } from '../scene/speed.ts';
 import type { Action, Report } from './actions.ts';
-import { hasRoomForFlow } from './flow.ts';
 import { isSmall } from './page-shape.ts';
 import { playsAfterCommand, runsOn } from './running.ts';
 import { slots } from './slots.ts';
@@ -104,18 +103,16 @@ function ownChanges(state: State, action: Action | Report): Changes {
       return { watchedUs, ...chosen, playing: false };
     }
     case 'flowToggled':
-      // A card or a panel would keep the flow's place.
-      return { ...UNSELECTED, ...inPlay(scene, { panel: null }), hasFlow: action.isOpen };
+      return { ...withRoomForColumn(state), hasFlow: action.isOpen, analysis: 'auto' };
     case 'lineOpened':
       return { openLine: action.line };
     case 'analysisChosen':
       if (action.extent !== 'all') return { analysis: action.extent };
-      // A card, a panel or the tab with the moves leaves room for only one line.
+      // In a talk, the analysis and the moves take turns.
       return {
-        ...UNSELECTED,
-        ...inPlay(scene, { panel: null }),
+        ...withRoomForColumn(state),
         analysis: 'all',
-        hasFlow: hasRoomForFlow(state) ? scene.hasFlow : null,
+        hasFlow: scene.isPresenting ? scene.hasFlow : true,
       };
     case 'pastChanged':
       return { ...UNSELECTED, playing: !state.prefersStill };
@@ -240,7 +237,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
       const panel = stagePanelOf(state) === action.panel ? null : action.panel;
       // Compare reads is about one moment, so it pauses.
       return {
-        ...inPlay(scene, { panel, read: {} }),
+        ...inPlay(scene, { panel, read: {}, readCase: null }),
         // A card would have the panel's place.
         ...(panel !== null && UNSELECTED),
         ...(hasMore(state) && { group: null }),
@@ -261,6 +258,13 @@ const uncovered = (state: State): Changes => ({
   ...UNSELECTED,
   ...inPlay(state.scene, { panel: null }),
   playing: false,
+});
+
+/** Closes what would cover the column: a card, a panel, or the drawer of a small page. */
+const withRoomForColumn = ({ scene, page }: State): Changes => ({
+  ...UNSELECTED,
+  ...inPlay(scene, { panel: null }),
+  ...(isSmall(page) && { drawer: 'none' }),
 });
 
 export const inPlay = ({ mode }: Scene, changes: Partial<ModeOf<'play'>>): Changes =>

@@ -6,6 +6,7 @@ import { screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
 import { withoutTalk } from './history/talk.ts';
 import { type PlaybackWish, withPauses } from './running.ts';
+import { hasTask } from './slots.ts';
 import { type Fields, INITIAL_STATE, type State, type Talk, UNSENT_SETTING } from './state.ts';
 import { sceneChanges } from './update-scene.ts';
 
@@ -171,6 +172,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { replacing: action.replacing };
     case 'stepChosen':
       return action.inTalk ? { replacing: null, site: null, partitionChoice: null } : {};
+    case 'flowToggled':
+      return hasTask(state) ? {} : { prefersColumn: action.isOpen };
     case 'linePointed':
       return { pointedLine: action.line };
     case 'analysisFocused':

@@ -12,6 +12,8 @@ import {
   startUsOf,
 } from '../../base/engine/scenario.ts';
 import type { FigurePlan } from '../../features/figures/state/plan.ts';
+import { goToColumn } from '../../features/reads/rehearsal.ts';
+import { chosenCase, columnOf } from '../../features/reads/shown-reads.ts';
 import { storyUsOf } from '../../features/share/run.ts';
 import type { Scenario, TimedCommand } from '../../generated/engine.ts';
 import { asFigureText, withFields } from '../../stage/scene/edit-figure-text.ts';
@@ -116,19 +118,25 @@ function linesOnlyIn(text: string, before: string): number[] {
   return added;
 }
 
-function triedRead({ fiveReads, scene }: AppState) {
-  return fiveReads?.rows.find(({ way }) => way === scene.messagesOf && way !== fiveReads.played);
+/** The read whose messages *Compare reads* shows, unless the run plays it. */
+function triedRead(state: AppState) {
+  const { fiveReads: reads, scene } = state;
+  const column = reads && columnOf(reads, chosenCase(state));
+  const row = column?.rows.find(({ way }) => way === scene.messagesOf);
+  if (!reads || !column || !row) return undefined;
+  const isPlayed = reads.played?.way === row.way && reads.played.readCase === chosenCase(state);
+  return isPlayed ? undefined : { fromUs: reads.atUs, column, commands: row.commands };
 }
 
 /** If the stage shows the messages of a read that was only tried, the scenario gets that read. */
 function sourceOf({ viewModel, state }: AppProps): string {
   const text = sharedText(viewModel, state);
-  const reads = state.fiveReads;
   const tried = triedRead(state);
-  if (!reads || !tried) return withoutIdleLines(text, state);
+  if (!tried) return withoutIdleLines(text, state);
   const session = openSession(text);
   try {
-    session.seek(reads.atUs);
+    session.seek(tried.fromUs);
+    goToColumn(session, tried.column);
     session.branchWith(tried.commands);
     return withoutIdleLines(session.text(), state);
   } finally {

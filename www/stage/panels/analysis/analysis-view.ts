@@ -11,9 +11,10 @@ import type { Mark } from '../../../diagrams/spotlight.ts';
 import type { AnalysedWrite } from '../../../generated/analysis.ts';
 import type { AnalysisLine } from '../../../run/explain/analysis/line.ts';
 import { mainLine } from '../../../run/explain/analysis/lines.ts';
+import { operation } from '../../../run/explain/operation.ts';
 import type { Action, Dispatch } from '../../state/actions.ts';
-import { showsAnalysis } from '../../state/analysis.ts';
 import type { ShownAnalysis } from '../../state/analyst.ts';
+import { showsAnalysis } from '../../state/flow.ts';
 import { isUntouched } from '../../state/opening.ts';
 import { slots } from '../../state/slots.ts';
 import type { State } from '../../state/state.ts';
@@ -23,7 +24,7 @@ import { analysisSheet } from '../../style/sheets.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { keepsFocus } from '../popup.ts';
-import type { GridPlan } from '../stage/grid-plan.ts';
+import { focusExplain } from '../stage/explain-button.ts';
 import { endingButtons, undecidedWrite } from './endings.ts';
 import { fitsSentences } from './fit-sentences.ts';
 
@@ -33,7 +34,7 @@ analysisSheet.replaceSync(styles);
 const LONG = 66;
 
 /** All four lines, the main line with a way to the others, or one line with its reasons. */
-export function table(props: PageProps, plan: GridPlan): unknown {
+export function table(props: PageProps, form: 'table' | 'summary'): unknown {
   const analysis = props.viewModel.analysis();
   if (analysis === null) return nothing;
   const { state, dispatch } = props;
@@ -42,12 +43,12 @@ export function table(props: PageProps, plan: GridPlan): unknown {
   const verdict = openVerdict(lines, props);
   // A line must not vanish under the pointer or the focus.
   const main =
-    plan.analysis === 'summary'
+    form === 'summary'
       ? (lines.find(({ id }) => id === state.pointedLine) ?? leadingLine(lines, verdict))
       : undefined;
   // Before the first move, the other lines have nothing to tell.
   const isCalm = main !== undefined && isUntouched(props.viewModel, state);
-  const hasToggle = !open && plan.tab !== 'analysis' && !isCalm;
+  const hasToggle = !open && !isCalm;
   const inputs = [lines, main, open, hasToggle, state.focusesAnalysis, verdict?.write];
   return guard(inputs, () => {
     const only = open ?? main;
@@ -85,10 +86,16 @@ export function headline(props: PageProps): unknown {
   });
 }
 
-/** The tone of the main line, for a tab that hides it. */
-export function mainTone({ viewModel }: PageProps): AnalysisLine['tone'] | undefined {
-  const lines = viewModel.analysis()?.lines;
-  return lines && mainLine(lines).tone;
+/** The link that the stage's sentence offers while a write is in danger. */
+export function lossLink(props: PageProps): TemplateResult | null {
+  const { viewModel, dispatch } = props;
+  const write = openVerdict(viewModel.analysis()?.lines ?? [], props)?.write;
+  if (!write) return null;
+  const show = ({ currentTarget }: Event) => {
+    focusExplain(currentTarget);
+    dispatch({ type: 'endingRequested', write: write.position, ending: 'lost' });
+  };
+  return html` <button type="button" class="link" @click=${show}>${t('Show how # can be lost', operation(write.write.operation))}</button>`;
 }
 
 interface OpenVerdict {

@@ -12,10 +12,10 @@ export const ANALYSIS = new Lazy(
   async () => (await Promise.all([import('./analysis-view.ts'), ANALYST.load()]))[0],
 );
 
-export function analysisView(props: PageProps, plan: GridPlan): unknown {
+export function analysisView(props: PageProps, form: NonNullable<GridPlan['analysis']>): unknown {
   const view = ANALYSIS.request();
-  if (plan.analysis === 'headline') return view?.headline(props) ?? nothing;
-  if (view) return view.table(props, plan);
+  if (form === 'headline') return view?.headline(props) ?? nothing;
+  if (view) return view.table(props, form);
   return ANALYSIS.failures > 0 ? placeholder(ANALYSIS) : nothing;
 }
 

@@ -10,7 +10,7 @@ import type { Statement } from '../../../run/explain/claims.ts';
 import { capitalized } from '../../../run/explain/format.ts';
 import { inLanguage } from '../../../run/explain/in-language.ts';
 import { screenOf } from '../../scene/screen.ts';
-import { selectedRound } from '../../state/flow.ts';
+import { selectedRound } from '../../state/column.ts';
 import { holdsStill, isLow, isStacked } from '../../state/page-shape.ts';
 import { isSolving } from '../../state/slots.ts';
 import type { PageProps } from '../card.ts';

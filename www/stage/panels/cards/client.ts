@@ -7,7 +7,7 @@ import { time } from '../../../run/explain/format.ts';
 import { isRead } from '../../../run/explain/operation.ts';
 import { whyNotDone } from '../../../run/explain/why-not.ts';
 import { hasMore, screenOf } from '../../scene/screen.ts';
-import { hasRoomForFlow } from '../../state/flow.ts';
+import { hasRoomForFlow } from '../../state/column.ts';
 import { showsEvents } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { answer, type Fact, facts } from '../facts.ts';

@@ -9,7 +9,7 @@ import { sentences } from '../../../run/explain/in-language.ts';
 import { isInitialEntry } from '../../../run/explain/operation.ts';
 import { membership } from '../../../run/explain/quorum.ts';
 import { whyNotCommitted } from '../../../run/explain/why-not.ts';
-import { offersAnalysis } from '../../state/analysis.ts';
+import { offersAnalysis } from '../../state/flow.ts';
 import type { InspectedEntry } from '../../state/inspection.ts';
 import { hidesAnswers } from '../../state/slots.ts';
 import { endingButtons, undecidedWrite } from '../analysis/endings.ts';

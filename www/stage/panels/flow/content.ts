@@ -13,7 +13,7 @@ import { MoveList } from '../../moves/list/move-list.ts';
 import { nameOfStart } from '../../moves/move-name.ts';
 import { movesOf } from '../../moves/run-moves.ts';
 import { drawerOf } from '../../scene/screen.ts';
-import { hasRoomForFlow } from '../../state/flow.ts';
+import { hasRoomForFlow } from '../../state/column.ts';
 import { alternativesOf } from '../../state/history/alternatives.ts';
 import type { Variation } from '../../state/history/history.ts';
 import { isSolving } from '../../state/slots.ts';
@@ -51,6 +51,8 @@ export class ColumnContent {
   /** What `moves` depend on. */
   #listed = '';
   #isLow = false;
+  /** Whether the current move drops, holds or delivers a message. The earlier move that has sent it then stays open. */
+  #changesMessage = false;
   /** Whether the messages stay folded until the reader opens them: all while the drawer draws them, or those of the opening. */
   #folded: 'all' | 'start' | null = null;
   readonly #knownRules: KnownRules;
@@ -89,6 +91,8 @@ export class ColumnContent {
     const seenUs = isBehind ? this.reader.atUs - 1 : reachedUs;
     this.#rulesOf = (move) => (isBehind ? [] : this.#knownRules.of(move, seenUs, props));
     this.current = this.#list.numberAt(frame.atUs);
+    const commands = movesOf(scenario).moves[this.current - 1]?.commands ?? [];
+    this.#changesMessage = commands.some(({ type }) => type === 'handle');
     this.lastSeen = this.#list.numberAt(seenUs);
     const isCompared = seenUs >= (moveNotes.earlier?.untilUs ?? 0);
     // After an Undo, the journal can be ahead of the visitor. Then time alone changes an outcome.
@@ -150,7 +154,8 @@ export class ColumnContent {
       const isCrowded = this.#isLow && hasRows && this.#active.length === 1;
       const folds =
         (this.isOverview || isCrowded) && !fitsWithHeadings(contents, this.current, view.layout, viewport);
-      this.#open = folds ? [] : this.#active;
+      this.#open = this.#changesMessage ? this.#active : [this.current];
+      if (folds) this.#open = [];
     }
     const isFolded = (number: number) => this.#folded === 'all' || (this.#folded === 'start' && number === 0);
     return arrange(

@@ -10,7 +10,7 @@ import { heartbeatsText } from '../../../diagrams/flow/words.ts';
 import { clamp } from '../../../diagrams/geometry.ts';
 import { LANES_HEIGHT } from '../../../diagrams/moves/rounds.ts';
 import { repeat } from '../../../diagrams/repeat.ts';
-import { selectedRound } from '../../state/flow.ts';
+import { selectedRound } from '../../state/column.ts';
 import type { PageProps } from '../card.ts';
 import { alternativeCells } from './alternative-cells.ts';
 import { cellId, cellsOf, keyOf } from './cells.ts';

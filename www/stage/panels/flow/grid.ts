@@ -8,7 +8,7 @@ import { heartbeatsText } from '../../../diagrams/flow/words.ts';
 import { isStruckOut } from '../../../diagrams/moves/types.ts';
 import { liveFlow } from '../../../diagrams/trace-queries/flow/live.ts';
 import { movesOf } from '../../moves/run-moves.ts';
-import { selectedRound } from '../../state/flow.ts';
+import { selectedRound } from '../../state/column.ts';
 import { moveNotesOf } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { lines } from '../icons.ts';

@@ -5,7 +5,7 @@ import { FOOT_HEIGHT, heightOf } from '../../../diagrams/flow/layout.ts';
 import type { FlowView } from '../../../diagrams/flow/round.ts';
 import { clamp } from '../../../diagrams/geometry.ts';
 import { LANES_HEIGHT } from '../../../diagrams/moves/rounds.ts';
-import { hasRoomForFlow } from '../../state/flow.ts';
+import { hasRoomForFlow } from '../../state/column.ts';
 import type { State } from '../../state/state.ts';
 import type { ColumnContent } from './content.ts';
 import { type Arrangement, type ColumnRow, indexOf, type MoveRow } from './rows.ts';

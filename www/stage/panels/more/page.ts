@@ -269,6 +269,7 @@ const SHOWING: readonly Findable[] = [
         type: 'sceneChanged',
         changes: {
           analysis: 'all',
+          hasFlow: true,
           group: null,
           mode: scene.mode.type === 'play' ? { ...scene.mode, panel: null } : scene.mode,
         },

@@ -1,87 +1,63 @@
-// Decides which parts the stage's grid shows, and in which arrangement. stage/style/stage-grid.css gives them their sizes.
+// Decides which parts the stage's grid shows. stage/style/stage-grid.css gives them their places.
 
 import { isMoveByMove } from '../../../base/engine/scenario.ts';
 import { drawerOf } from '../../scene/screen.ts';
-import { showsAnalysis } from '../../state/analysis.ts';
-import { hasRoomForFlow, isFlowOpen, offersFlow, selectedRound, showsBoard } from '../../state/flow.ts';
-import { isLow, isSmall, isStacked } from '../../state/page-shape.ts';
+import { hasEventColumn, selectedRound } from '../../state/column.ts';
+import { isFlowOpen, showsAnalysis } from '../../state/flow.ts';
+import { type Arrangement, arrangementOf, isSmall } from '../../state/page-shape.ts';
 import { hasCard, type State, stagePanelOf } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
-
-/** `upright` has everything below the cluster. `sideways` is for a low window, and has the controls in a third column. */
-type Arrangement = 'board' | 'two-columns' | 'upright' | 'sideways';
-
-export type StageTab = 'logs' | 'moves' | 'analysis' | 'drawer';
 
 /** What the user has opened. The menu of a group of servers counts as a card. */
 type Detail = 'card' | 'timeouts' | 'reads' | 'more' | 'messages';
 
 export interface GridPlan {
   readonly arrangement: Arrangement;
-  /** Whether the page is too small for the logs and the whole analysis together. The drawer is then a tab. */
+  /** Whether the page has room for only one picture next to the cluster. The column and the drawer then take the place of the logs. */
   readonly isCompact: boolean;
-  /** Empty if the moves can have a column of their own. */
-  readonly tabs: readonly StageTab[];
-  readonly tab: StageTab;
+  /** A detail takes the column's place. */
   readonly detail: Detail | null;
+  /** Whether the column is open, and nothing covers it. */
+  readonly hasColumn: boolean;
   /** The picture next to the cluster. */
-  readonly view: 'logs' | 'moves' | 'drawer' | null;
+  readonly view: 'logs' | 'list' | 'analysis' | 'drawer' | null;
   /** `summary` and `headline` both have only the main line, but `summary` has room to offer the others. */
   readonly analysis: 'table' | 'summary' | 'headline' | null;
-  /** Whether the board's column has the moves, or the events of a run without moves. A card that is about one of their rows leaves that row in view. */
+  /** Whether the moves are in view, or the events of a run without moves. A card that is about one of their rows leaves that row in view. */
   readonly hasList: boolean;
 }
 
-type Outline = Omit<GridPlan, 'view' | 'analysis' | 'hasList'>;
+type Outline = Pick<GridPlan, 'arrangement' | 'isCompact' | 'detail' | 'hasColumn'>;
 
 export function planGrid(props: PageProps): GridPlan {
   const { viewModel, state } = props;
-  const arrangement = arrangementOf(props);
-  const hasTabs = !hasRoomForFlow(state);
   const isCompact = isSmall(state.page);
-  const isDrawerOpen = drawerOf(state) !== 'none';
-  const hasAnalysis = showsAnalysis(viewModel, state);
-
-  const tabs: StageTab[] = [];
-  if (hasTabs && offersFlow(viewModel, state)) tabs.push('logs', 'moves');
-  else if (isCompact) tabs.push('logs');
-  if (isCompact && hasAnalysis) tabs.push('analysis');
-  if (isCompact) tabs.push('drawer');
-  let tab: StageTab = 'logs';
-  if (isCompact && isDrawerOpen) tab = 'drawer';
-  else if (hasTabs && isFlowOpen(viewModel, state)) tab = 'moves';
-  else if (isCompact && hasAnalysis && wantsTable(state.scene)) tab = 'analysis';
-
-  const plan = { arrangement, isCompact, tabs, tab, detail: detailOf(state) };
-  return {
-    ...plan,
-    view: viewOf(plan, state),
-    analysis: hasAnalysis ? analysisOf(plan, props) : null,
-    hasList: arrangement === 'board' && (plan.detail === null || isAboutRow(plan, state)),
-  };
+  const detail = detailOf(state);
+  const isListOpen = isFlowOpen(viewModel, state) || hasEventColumn(viewModel.scenario, state);
+  const isCovered = detail !== null || (isCompact && drawerOf(state) !== 'none');
+  const hasColumn = !isCovered && (isListOpen || wantsTable(props));
+  const outline = { arrangement: arrangementOf(state.page), isCompact, detail, hasColumn };
+  const analysis = analysisOf(outline, props);
+  const hasRoomForList = !isCompact || analysis !== 'table';
+  const isAboutRow = detail === 'card' && selectedRound(state.scene) !== undefined;
+  const hasList = isListOpen && (isAboutRow || (hasColumn && hasRoomForList));
+  return { ...outline, analysis, hasList, view: viewOf(outline, hasList, state) };
 }
 
-/** A link from a laptop can have an open line without asking for the full analysis. */
-const wantsTable = ({ analysis, openLine }: State['scene']): boolean =>
-  analysis === 'all' || openLine !== null;
+/** A link can have an open line without asking for the full analysis. */
+const wantsTable = ({ viewModel, state }: PageProps): boolean =>
+  showsAnalysis(viewModel, state) && (state.scene.analysis === 'all' || state.scene.openLine !== null);
 
-function analysisOf(plan: Outline, { viewModel, state }: PageProps): GridPlan['analysis'] {
-  const { scene } = state;
-  if (plan.tab === 'drawer' && plan.detail === null) return null;
-  if (plan.detail !== null || plan.tab === 'moves') return 'headline';
-  if (wantsTable(scene)) return 'table';
-  if (!plan.isCompact)
-    return plan.arrangement === 'board' || drawerOf(state) === 'none' ? 'summary' : 'headline';
+function analysisOf({ isCompact, detail, hasColumn }: Outline, props: PageProps): GridPlan['analysis'] {
+  const { viewModel, state } = props;
+  if (!showsAnalysis(viewModel, state)) return null;
+  if (hasColumn && wantsTable(props)) return 'table';
+  if (hasColumn) return isCompact ? 'headline' : 'summary';
+  // While time waits, the next move depends on both the logs and the analysis, and a small page cannot show the column beside the logs.
+  const waits = isCompact && isMoveByMove(viewModel.scenario);
   // The lines of a shared link stand above the grid, and have taken this room.
-  if (scene.answers?.length) return null;
-  // An upright phone gives the room to its pictures, unless time waits and the next move depends on the analysis.
-  return plan.arrangement === 'upright' && !isMoveByMove(viewModel.scenario) ? null : 'headline';
-}
-
-function arrangementOf({ viewModel, state }: PageProps): Arrangement {
-  if (isLow(state.page)) return 'sideways';
-  if (isStacked(state.page)) return 'upright';
-  return showsBoard(viewModel, state) ? 'board' : 'two-columns';
+  const hasRoom = detail === null && drawerOf(state) === 'none' && !state.scene.answers?.length;
+  return waits && hasRoom ? 'headline' : null;
 }
 
 function detailOf(state: State): Detail | null {
@@ -91,27 +67,16 @@ function detailOf(state: State): Detail | null {
   return panel ?? (state.site === null ? null : 'card');
 }
 
-const isAboutRow = ({ detail }: Outline, { scene }: State): boolean =>
-  detail === 'card' && selectedRound(scene) !== undefined;
-
-function viewOf(plan: Outline, state: State): GridPlan['view'] {
-  const { arrangement, detail, tab, isCompact } = plan;
-  if (arrangement === 'board') return detail === 'reads' ? null : 'logs';
-  switch (detail) {
-    case null:
-      return tab === 'analysis' ? null : tab;
-    case 'card': {
-      // A card leaves in view what it points at: its row of the flow, or entries.
-      if (tab === 'moves' && isAboutRow(plan, state)) return 'moves';
-      const { selection } = state.scene;
-      const pointsAtEntries = selection?.type === 'entry' || selection?.type === 'message';
-      return pointsAtEntries || arrangement === 'sideways' || !isCompact ? 'logs' : null;
-    }
-    case 'timeouts':
-    case 'more':
-      return isCompact ? null : 'logs';
-    case 'reads':
-    case 'messages':
-      return null;
-  }
+function viewOf(outline: Outline, hasList: boolean, state: State): GridPlan['view'] {
+  const { arrangement, isCompact, detail, hasColumn } = outline;
+  if (detail === 'reads' || (detail === 'messages' && arrangement !== 'wide')) return null;
+  if (!isCompact) return 'logs';
+  if (hasList) return 'list';
+  if (hasColumn) return 'analysis';
+  if (detail === null) return drawerOf(state) === 'none' ? 'logs' : 'drawer';
+  if (detail !== 'card') return null;
+  // A card leaves in view the entries that it points at.
+  const { selection } = state.scene;
+  const pointsAtEntries = selection?.type === 'entry' || selection?.type === 'message';
+  return pointsAtEntries || arrangement === 'sideways' ? 'logs' : null;
 }

@@ -28,10 +28,10 @@ export interface GridAttributes {
   readonly style: string;
 }
 
-interface StageParts {
+export interface StageParts {
   /** Further classes. */
   readonly look?: string;
-  readonly bar: unknown;
+  readonly bar?: unknown;
   readonly grid?: GridAttributes | null;
   /** What precedes the picture for the Tab key, because its servers and entries are many stops. */
   readonly first?: unknown;
@@ -42,8 +42,7 @@ interface StageParts {
 }
 
 /**
- * The page of a stage, with the open dialog. Without a grid, its layout is guided: the picture, the words below it, and then the buttons.
- * The opening, lessons and puzzles have that layout.
+ * The page of the opening, free play, lessons and tasks: the picture, the words below it, and then the buttons. It also has the open dialog.
  */
 export function stagePage(
   props: PageProps,

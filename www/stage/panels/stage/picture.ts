@@ -1,4 +1,4 @@
-// The picture of a stage: the cluster, its logs or a panel, and the card of what the reader has selected.
+// The cluster and the logs of any stage, and the plain picture of a lesson or a small embed, which have no grid.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { diagramArea } from '../../../diagrams/area.ts';
@@ -10,18 +10,17 @@ import { type LogsLook, ON_STAGE, stageLogs } from '../../../diagrams/logs/stage
 import type { Size, Ui } from '../../../diagrams/types.ts';
 import { clockError } from '../../../run/explain/server-health.ts';
 import { screenOf } from '../../scene/screen.ts';
-import { showsOnlyOpening } from '../../state/opening.ts';
-import { holdsStill, isStacked } from '../../state/page-shape.ts';
+import { holdsStill, isSmall, isStacked } from '../../state/page-shape.ts';
 import type { State } from '../../state/state.ts';
 import { latestKeyOf } from '../../state/view-model.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
 import { openCard } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
-import { handOver } from './hand-over.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
 import type { OpenPanel } from './panel.ts';
 import { isRoomy } from './parts.ts';
-import { READABLE_ZOOM, type Shapes, sizeFor, WIDE_LOGS } from './shapes.ts';
+import type { Shapes } from './shapes.ts';
+import { READABLE_ZOOM } from './shapes.ts';
 
 /** Within another page, a diagram is enlarged if its area is larger than this. */
 const DESIGN_SIZE: Size = { width: 600, height: 440 };
@@ -29,19 +28,10 @@ const DESIGN_SIZE: Size = { width: 600, height: 440 };
 const PROJECTOR: Size = { width: 1280, height: 668 };
 /** Up to this width the diagrams do not grow, so that the logs get ten columns first. */
 const LAPTOP_WIDTH = 1366;
-/** On a smaller page, the diagrams are still enlarged if their areas are larger than this. */
-const USUAL: Record<keyof Shapes, Size> = {
-  cluster: { width: 332, height: 260 },
-  logs: { width: 535, height: 190 },
-};
-/** The ratio of their widths in stage/style/stage-picture.css. */
-const LOGS_TO_CLUSTER = 1.5;
 /** The logs of more servers than this need more room below the cluster. */
 export const FEW = 5;
 
 interface Options {
-  /** The shapes of the first picture. Without them, each diagram has the shape of its area. */
-  readonly shapes?: Shapes;
   readonly hasLogs?: boolean;
   /** What stands to the right of the logs. By default, that is the card of the selection. */
   readonly card?: TemplateResult | typeof nothing;
@@ -51,46 +41,27 @@ interface Options {
 /** The cluster and its logs fill `.stage-picture`. On a page without room, the menu of a group of servers follows as a second element. */
 export function stagePicture(
   props: PageProps,
-  { shapes, hasLogs = true, card = openCard(props), panel = null }: Options = {},
+  { hasLogs = true, card = openCard(props), panel = null }: Options = {},
 ): TemplateResult {
-  const { page } = props.state;
-  const ui = stageUi(props, diagramSizes(props, shapes, card !== nothing || panel !== null), panel);
-  const hasRoom = isRoomy(props.state);
-  return aroundCluster(props, ui, {
-    look: `stage-picture ${isStacked(page) ? 'stacked' : ''}`,
-    parts: html`${card}
+  const { viewModel, state } = props;
+  const { cluster, logs } = viewModel.ui.size;
+  const zoom = zoomOf(cluster, state);
+  const ui = stageUi(props, { cluster: reduced(cluster, zoom), logs: reduced(logs, zoom) }, panel);
+  const hasRoom = isRoomy(state);
+  return html`<div class="stage-picture ${isStacked(state.page) ? 'stacked' : ''}">${clusterArea(props, ui)}
+      ${card}
       ${panel ? html`<div class="stage-aside ${panel.isWide ? 'broad' : ''}">${panel.content}</div>` : nothing}
-      ${hasLogs && (!panel || (holdsStill(page) && !panel.isWide)) ? logsArea(props, ui, panel) : nothing}
-      ${hasRoom ? openSite(props, 'corner') : nothing}`,
-    below: hasRoom ? nothing : openSite(props, 'below'),
-  });
-}
-
-interface Surroundings {
-  /** The classes of the element that holds the cluster and the parts. */
-  readonly look: string;
-  readonly style?: string;
-  readonly parts: TemplateResult;
-  readonly isGrid?: boolean;
-  readonly below?: TemplateResult | typeof nothing;
-}
-
-/** All layouts share this template, so that a server keeps the focus when the opening ends. */
-export function aroundCluster(
-  props: PageProps,
-  ui: Ui,
-  { look, style, parts, below, isGrid }: Surroundings,
-): TemplateResult {
-  const { viewModel, state, dispatch } = props;
-  const glides = ui.glides && screenOf(state).isFull;
-  const place = isGrid ? 'grid' : 'opening';
-  return html`<div class=${look} .style=${style ?? nothing}>
-      <div class="stage-cluster" .handsOver=${handOver(glides ? place : null)}>
-        ${diagramArea('cluster', ui, () => moveByMoveViews(props)?.waitingCluster(props, ui) ?? clusterDiagram(viewModel.frame, ui, dispatch))}
-      </div>
-      ${parts}
+      ${hasLogs && (!panel || (holdsStill(state.page) && !panel.isWide)) ? logsArea(props, ui, panel) : nothing}
+      ${hasRoom ? openSite(props, 'corner') : nothing}
     </div>
-    ${below}`;
+    ${hasRoom ? nothing : openSite(props, 'below')}`;
+}
+
+export function clusterArea(props: PageProps, ui: Ui): TemplateResult {
+  const { viewModel, dispatch } = props;
+  const draw = () =>
+    moveByMoveViews(props)?.waitingCluster(props, ui) ?? clusterDiagram(viewModel.frame, ui, dispatch);
+  return html`<div class="stage-cluster">${diagramArea('cluster', ui, draw)}</div>`;
 }
 
 export function logsArea(
@@ -124,33 +95,7 @@ export function stageUi(
     isEnlarged: isFull,
     isSteady,
     latestKey,
-  };
-}
-
-/** The sizes at which the diagrams are drawn. The style sheet enlarges them to fill their areas. */
-export function diagramSizes(
-  { viewModel, state }: PageProps,
-  shapes: Shapes | undefined,
-  hasAside: boolean,
-): Record<keyof Shapes, Size> {
-  const { frame, ui } = viewModel;
-  const { cluster, logs } = ui.size;
-  const zoom = zoomOf(cluster, state);
-  if (!shapes) return { cluster: reduced(cluster, zoom), logs: reduced(logs, zoom) };
-  const filling = (name: keyof Shapes) =>
-    reduced(ui.size[name], clamp(centredIn(ui.size[name], USUAL[name]).zoom, zoom, Math.max(zoom, 1.4)));
-  const isOpening = showsOnlyOpening(viewModel, state);
-  const shape = sizeFor(shapes.cluster, cluster);
-  if (isOpening && !hasAside) return { cluster: shape, logs: sizeFor(shapes.logs, logs) };
-  // The cluster keeps the shape of the opening, unless it needs all of its area.
-  const keepsShape =
-    drawnCount(frame) <= FEW && (shape.height <= cluster.height || (isOpening && holdsStill(state.page)));
-  // Beside a card, the logs lose columns and keep their scale.
-  const wholeLogs = { width: (isOpening ? 1 : LOGS_TO_CLUSTER) * cluster.width, height: logs.height };
-  const hasColumns = holdsStill(state.page) && !isStacked(state.page);
-  return {
-    cluster: keepsShape ? shape : filling('cluster'),
-    logs: hasColumns ? reduced(logs, Math.max(1, centredIn(wholeLogs, WIDE_LOGS).zoom)) : filling('logs'),
+    labelsBroadcastsOnce: isFull && isSmall(state.page),
   };
 }
 

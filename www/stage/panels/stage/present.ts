@@ -8,8 +8,7 @@ import type { Size } from '../../../diagrams/types.ts';
 import { withAside } from '../../../run/explain/caption.ts';
 import { isAbout } from '../../../run/explain/topics.ts';
 import type { Dispatch } from '../../state/actions.ts';
-import { offersAnalysis } from '../../state/analysis.ts';
-import { offersFlow } from '../../state/flow.ts';
+import { offersAnalysis, offersFlow } from '../../state/flow.ts';
 import { outcomeAfter } from '../../state/narration.ts';
 import { isStacked } from '../../state/page-shape.ts';
 import { chooseSentence } from '../../state/sentence.ts';
@@ -25,10 +24,9 @@ import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
 import { taskViews } from '../slots.ts';
 import { footer } from './footer.ts';
-import { planGrid } from './grid.ts';
 import type { OpenPanel } from './panel.ts';
 import { stagePage } from './parts.ts';
-import { aroundCluster, logsArea, reduced, stageUi } from './picture.ts';
+import { clusterArea, logsArea, reduced, stageUi } from './picture.ts';
 import { presentHead } from './present-head.ts';
 import { changeTalk, clickerRoute, showsLines, showsMoves } from './present-keys.ts';
 import { endingOf } from './sentence.ts';
@@ -130,7 +128,7 @@ export function presentPicture(props: PageProps, panel: OpenPanel | null): Templ
   const cover = coverOf(props, panel);
   const parts = html`${logsArea(props, ui, null, { ...ON_STAGE, fills: true })}
     ${cover === nothing ? nothing : html`<div class="present-cover">${cover}</div>`}`;
-  return aroundCluster(props, ui, { look: 'stage-cells', parts, isGrid: true });
+  return html`<div class="stage-cells">${clusterArea(props, ui)}${parts}</div>`;
 }
 
 function coverOf(props: PageProps, panel: OpenPanel | null): unknown {
@@ -140,7 +138,7 @@ function coverOf(props: PageProps, panel: OpenPanel | null): unknown {
   if (state.site !== null) return openSite(props, 'below');
   if (!offersFlow(viewModel, state)) return nothing;
   if (showsLines(state) && offersAnalysis(viewModel, state))
-    return html`<div class="stage-analysis">${analysisView(props, { ...planGrid(props), analysis: 'table' })}</div>`;
+    return html`<div class="stage-analysis">${analysisView(props, 'table')}</div>`;
   if (!showsMoves(state)) return nothing;
   return html`<div class="stage-flow">${withPart(PARTS.flow, ({ flowColumn }) => flowColumn(props))}</div>`;
 }

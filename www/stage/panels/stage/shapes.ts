@@ -20,9 +20,6 @@ const shape = (width: number, height: number, zoom: number): Shape => ({
 /** The shapes of each diagram. The first one that fits is chosen. */
 export type Shapes = Readonly<Record<'cluster' | 'logs', readonly Shape[]>>;
 
-/** The logs of a wide page have room for ten entries. */
-export const WIDE_LOGS: Size = { width: 510, height: 236 };
-
 /** The opening's logs never have more than six entries. */
 export const STORY_SHAPES: Shapes = {
   cluster: [

@@ -4,7 +4,6 @@ import { t } from '../../../base/translations/t.ts';
 import { isQuestion } from '../../state/problems.ts';
 import { hasTask, hidesAnswers } from '../../state/slots.ts';
 import { openDrawer, openSingleView } from '../drawer/load.ts';
-import { GRID } from './grid-code.ts';
 import '../../style/bar-sheet.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { hasSteps, isMoveByMove } from '../../../base/engine/scenario.ts';
@@ -26,15 +25,15 @@ import { recapButton } from '../notice.ts';
 import { drawChosen, PARTS } from '../on-demand.ts';
 import { viewSlots } from '../slots.ts';
 import { footer, hasBottomBar, lessonsOffer, offersMoves } from './footer.ts';
-import type { GridPlan } from './grid-plan.ts';
+import { gridAttributes, stageGrid } from './grid.ts';
+import { type GridPlan, planGrid } from './grid-plan.ts';
 import { stagePanel } from './panel.ts';
-import { problemText, stagePage } from './parts.ts';
+import { problemText, type StageParts, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { PRESENT } from './present-code.ts';
 import { endingOf, liveRegion, stageText } from './sentence.ts';
-import { STORY_SHAPES } from './shapes.ts';
 import { TASK_PAGE } from './task-code.ts';
-import { bar, columnHead } from './toolbar.ts';
+import { bar } from './toolbar.ts';
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
@@ -42,30 +41,27 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   if (present) return present.presentPage(props, pictureAndSentence);
   const { isFull, bars } = screenOf(state);
   const said = saidAt(props);
+  const plan = hasGrid(state) ? planGrid(props) : null;
+  const shared: StageParts = {
+    look: isFull ? `story ${calmLook(props)}` : '',
+    grid: plan && gridAttributes(props, plan),
+    picture: openSingleView(props) ?? picture(props, said, plan),
+    drawer: plan?.isCompact && plan.view !== 'drawer' ? nothing : openDrawer(props),
+  };
   const task = hasTask(state) ? TASK_PAGE.request() : null;
   if (task)
-    return task.taskPage(props, {
-      picture: picture(props, said, null),
-      sentence: (own) => sentence(props, own ?? said),
+    return stagePage(props, {
+      ...shared,
+      ...task.taskParts(props, (own) => sentence(props, own ?? said, plan)),
     });
   const controls = bars !== 'none' ? footer(props) : nothing;
-  // Until the grid has loaded, free play keeps the layout of the opening.
-  const grid = hasGrid(viewModel, state) ? GRID.request() : null;
-  const plan = grid?.planGrid(props) ?? null;
-  const isBoard = plan?.arrangement === 'board';
-  const hasRow = (bars === 'all' || playsAnswer(state)) && !isBoard;
   const answer = viewSlots.aboveStage?.(props, plan?.isCompact ? plan.detail : null);
   return stagePage(props, {
-    look: isFull
-      ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''} ${isBoard ? 'board' : ''} ${calmLook(props)}`
-      : '',
-    bar: html`${hasRow ? bar(props) : nothing}${answer}${viewSlots.task.value?.VIEWS.wayBack(props)}${isFull ? liveRegion(endingOf(props)) : nothing}`,
-    grid: grid && plan && grid.gridAttributes(props, plan),
-    first: html`${isBoard && bars === 'all' ? columnHead(props) : nothing}${hasBottomBar(state) ? controls : nothing}`,
-    picture: openSingleView(props) ?? picture(props, said, plan),
-    words: sentence(props, withoutRepetition(said, plan)),
+    ...shared,
+    bar: html`${bars === 'all' || playsAnswer(state) ? bar(props) : nothing}${answer}${viewSlots.task.value?.VIEWS.wayBack(props)}${isFull ? liveRegion(endingOf(props)) : nothing}`,
+    first: hasBottomBar(state) ? controls : nothing,
+    words: sentence(props, withoutRepetition(said, plan), plan),
     buttons: hasBottomBar(state) ? nothing : controls,
-    drawer: plan?.isCompact && plan.view !== 'drawer' ? nothing : openDrawer(props),
   });
 }
 
@@ -85,7 +81,7 @@ function saidAt(props: PageProps): Sentence {
 
 function pictureAndSentence(props: PageProps): TemplateResult {
   const said = saidAt(props);
-  return html`${picture(props, said, null)}${sentence(props, said)}`;
+  return html`${picture(props, said, null)}${sentence(props, said, null)}`;
 }
 
 const presentViews = (state: State): typeof PRESENT.value => (isPresenting(state) ? PRESENT.request() : null);
@@ -116,12 +112,7 @@ function picture(props: PageProps, said: Sentence, plan: GridPlan | null): Templ
   const present = presentViews(state);
   if (present) return present.presentPicture({ ...props, viewModel: withPointedLine(shown, state) }, panel);
   const pointed = { ...props, viewModel: withPointedRound(withPointedLine(shown, state), state) };
-  if (plan && GRID.value) return GRID.value.stageGrid(pointed, plan, panel);
-  if (hasTask(state) && TASK_PAGE.value) return TASK_PAGE.value.taskPicture(pointed, panel);
-  return stagePicture(
-    { ...props, viewModel: shown },
-    screenOf(state).isFull ? { shapes: STORY_SHAPES, panel } : { panel },
-  );
+  return plan ? stageGrid(pointed, plan, panel) : stagePicture({ ...props, viewModel: shown }, { panel });
 }
 
 /** The row of the message flow under the pointer takes the highlights from the sentence. */
@@ -137,13 +128,11 @@ const loadingMoves = (): Sentence => ({
   aside: t('What you click now is played as soon as it has loaded.'),
 });
 
-/** On the board, the analysis stands beside the sentence. */
-function withoutRepetition(said: Sentence, plan: GridPlan | null): Sentence {
-  const hasAnalysis = plan?.arrangement === 'board' && plan.analysis !== null;
-  return said.repeatsAnalysis && hasAnalysis ? { ...said, aside: null } : said;
-}
+/** The sentence leaves out what the analysis beside it says. */
+const withoutRepetition = (said: Sentence, plan: GridPlan | null): Sentence =>
+  said.repeatsAnalysis && plan?.analysis ? { ...said, aside: null } : said;
 
-function sentence(props: PageProps, said: Sentence): TemplateResult {
+function sentence(props: PageProps, said: Sentence, plan: GridPlan | null): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const isAskedInBar = isQuestion(state.problem) && offersMoves(props);
   if (state.problem !== null && !isAskedInBar) return problemText(state.problem, dispatch);
@@ -174,6 +163,7 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
     isStuck && canBeHelped && !hasSteps(viewModel.scenario) && !playsAnswer(state)
       ? helpLink(frame, state, dispatch, isIdle || !state.scene.playing)
       : nothing;
+  const lead = isIdle && plan ? PARTS.tools.value?.leadOn(props, plan, help) : null;
   const hint =
     lessonsOffer(props) ??
     whyLink(said, props) ??
@@ -185,7 +175,7 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   const recap = state.scene.sinceUs === null ? undefined : recapButton(dispatch);
   if (hasNote && state.beginningNote !== null && !said.isBad)
     return stageText({ ...said, aside: state.beginningNote, colours: [] }, recap);
-  return stageText(said, recap ?? (help === nothing ? hint : help));
+  return stageText(said, recap ?? lead ?? (help === nothing ? hint : help));
 }
 
 function whyLink({ explainedIn }: Sentence, { state }: PageProps): TemplateResult | null {

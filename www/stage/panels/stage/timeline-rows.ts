@@ -11,7 +11,7 @@ const PROJECTOR_WIDTH = 1100;
 
 export const hasRoomForLanes = (page: Size): boolean => holdsStill(page) && page.height >= LANES_FROM;
 
-/** `large` is the size of the controls (stage/style/stage.css), and `medium` that of the board's smaller text. Both grow with the page. */
+/** `large` is the size of the controls (stage/style/stage.css), and `medium` that of the column's smaller text. Both grow with the page. */
 export type TimelineText = 'small' | 'medium' | 'large';
 
 export function timelineRows({ width, height }: Size, lanes: number, text: TimelineText): RunRows {

@@ -1,4 +1,4 @@
-// The toolbar of the stage, as a row or as the head of the board's column. The opening shows only the scenarios, so the other controls load on demand.
+// The toolbar of the stage. The opening shows only the scenarios, so the other controls load on demand.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../../base/translations/t.ts';
@@ -10,7 +10,7 @@ import { askButton } from '../ask-buttons.ts';
 import type { PageProps } from '../card.ts';
 import { PARTS } from '../on-demand.ts';
 import { placeholder } from '../placeholder.ts';
-import { plainTitleRow, runTitle, scenariosButton, scenarioTitle, titleRow } from '../title-row.ts';
+import { plainTitleRow, scenarioTitle, titleRow } from '../title-row.ts';
 import { undoButton } from '../undo-button.ts';
 import { hasBottomBar } from './footer.ts';
 
@@ -37,10 +37,6 @@ function tools(props: PageProps): TemplateResult | typeof nothing {
   if (!hasStageTools(props.viewModel, props.state)) return nothing;
   return PARTS.tools.request()?.rowTools(props) ?? failure();
 }
-
-export const columnHead = (props: PageProps): TemplateResult =>
-  PARTS.tools.request()?.columnTools(props, runTitle(props), scenariosButton(props)) ??
-  html`<div class="stage-setup">${failure()}</div>`;
 
 const failure = (): TemplateResult | typeof nothing =>
   PARTS.tools.failures > 0 ? placeholder(PARTS.tools) : nothing;

@@ -1,4 +1,4 @@
-// The stage's tools: the size, *Rules*, *Move by move*, *Share* and *Options*. They stand in the board's column, or else in a row.
+// The stage's tools: the size, *Rules*, *Move by move*, *Share* and *Options*. They load after the opening, with *Explain*.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
@@ -14,8 +14,7 @@ import { departureFromPaper } from '../../moves/paper.ts';
 import { RULE_OPTIONS, type RuleOption, rulesOf, withRule } from '../../moves/rule-sets.ts';
 import { canReplay, movesOf } from '../../moves/run-moves.ts';
 import { type Action, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
-import { offersAnalysis, showsAnalysis } from '../../state/analysis.ts';
-import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../state/flow.ts';
+import { isFlowOpen } from '../../state/flow.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
 import { hasTask, isSolving, slots } from '../../state/slots.ts';
 import { startOverHint } from '../../state/start-over.ts';
@@ -26,35 +25,25 @@ import { EDIT_RUN } from '../edit-run.ts';
 import { shareButton } from '../share-button.ts';
 import { menuChoices, menuItem, toolsMenu } from '../tools-menu.ts';
 import { topicLink } from '../topic-link.ts';
+import { explainButton } from './explain-button.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
+
+export { stageKey } from './key.ts';
+export { leadOn } from './lead-on.ts';
 
 type Content = TemplateResult | typeof nothing;
 
-/** On a narrower page the size goes under *Options*, so that the title stays readable. */
-const SIZE_IN_ROW_FROM = 700;
+/** On a narrower page the size, *Rules* and *Move by move* go under *Options*, so that the title stays readable. */
+const SETUP_IN_ROW_FROM = 700;
 /** On a narrower page *Rules* counts the options that are on, and only its menu names them. */
 const RULE_NAMES_FROM = 1100;
-const RULE_COUNT_FROM = 360;
 
 /** What follows the title in the row above a stage. `openers` are the buttons that a task adds. */
 export function rowTools(props: PageProps, openers: Content = nothing): TemplateResult {
-  const isSizeInRow = props.state.page.width >= SIZE_IN_ROW_FROM;
-  return html`${isSizeInRow ? sizeMenu(props) : nothing}${rulesButton(props)}
+  const isInRow = props.state.page.width >= SETUP_IN_ROW_FROM;
+  return html`${isInRow ? [sizeMenu(props), rulesButton(props)] : nothing}
     <span class="spring"></span>${replayProgress(props)}${openers}
-    ${hasSwitchInMenu(props.state) ? nothing : moveSwitch(props)}${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, isSizeInRow ? nothing : sizeItems(props))}`;
-}
-
-/** The head of the board's column. The website shows *Present* and *Options* in its bar, so they come first for the Tab key. */
-export function columnTools(
-  props: PageProps,
-  title: TemplateResult,
-  scenarios: TemplateResult,
-): TemplateResult {
-  return html`<div class="stage-setup" role="region" aria-label=${t('Tools')}>
-    <div class="page-tools">${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, nothing)}</div>
-    <div class="run-row">${title}${moveSwitch(props)}</div>
-    <div class="setup-menus">${scenarios}${sizeMenu(props)}${rulesButton(props)}${runTopic(props)}</div>
-  </div>`;
+    ${isInRow ? moveSwitch(props) : nothing}${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, isInRow)}${explainButton(props)}`;
 }
 
 const TITLES = new Lazy(() => import('../../../run/scenario/catalog-titles.ts'));
@@ -77,12 +66,12 @@ function presentButton({ state, dispatch }: PageProps): TemplateResult {
     @click=${() => dispatch(togglePresent(state))}>${t('Present')}</button>`;
 }
 
-/** The row of a challenge has two more buttons, and so no room for the switch on a small page. */
-const hasSwitchInMenu = (state: State): boolean =>
-  state.drawTask !== undefined && state.page.width < SIZE_IN_ROW_FROM;
+const hasSwitch = ({ viewModel, state }: PageProps): boolean =>
+  canSwitch(state, viewModel.scenario) && !isSolving(state);
 
-function moveSwitch({ viewModel, state, dispatch }: PageProps): Content {
-  if (!canSwitch(state, viewModel.scenario) || isSolving(state)) return nothing;
+function moveSwitch(props: PageProps): Content {
+  const { viewModel, dispatch } = props;
+  if (!hasSwitch(props)) return nothing;
   return html`<button type="button" class="button move-switch" role="switch" aria-checked=${isMoveByMove(viewModel.scenario)} aria-keyshortcuts="J"
     title="${t('Time waits for your next move')} (J)" @click=${() => dispatch({ type: 'moveByMoveToggled' })}>${t('Move by move')}</button>`;
 }
@@ -152,16 +141,35 @@ export const RULE_TEXTS: Readonly<Record<RuleOption, { label: StageLabel; detail
   },
 };
 
+const hasRules = ({ viewModel, state }: PageProps): boolean =>
+  canReplay(viewModel.scenario) && !isRunFixed(state);
+
 export function rulesButton(props: PageProps): unknown {
   const { viewModel, state } = props;
-  if (!canReplay(viewModel.scenario) || isRunFixed(state)) return nothing;
+  if (!hasRules(props)) return nothing;
   const system = moveByMoveViews(props)?.systemOf(props);
-  return guard([viewModel.scenario, state.page.width, system], () => rulesMenu(props, system));
+  return guard([viewModel.scenario, state.page.width, system], () =>
+    toolsMenu({ id: 'rules', label: rulesLabel(props, system) }, ruleItems(props, system)),
+  );
 }
 
-function rulesMenu(props: PageProps, system: string | null | undefined): TemplateResult {
-  const { state, dispatch } = props;
-  const { scenario } = props.viewModel;
+/** The system that the run imitates, or else the options that are on. */
+function ruleNames({ viewModel: { scenario } }: PageProps, system: string | null | undefined): string[] {
+  const names = system ? [system] : rulesOf(scenario).map((rule) => t(RULE_TEXTS[rule].label));
+  if (disabledRules(scenario).length > 0) names.push(t('modified'));
+  return names;
+}
+
+function rulesLabel(props: PageProps, system: string | null | undefined): string {
+  const count = rulesOf(props.viewModel.scenario).length;
+  if (props.state.page.width < RULE_NAMES_FROM) return t(count > 0 ? 'Rules (#)' : 'Rules', count);
+  const names = ruleNames(props, system);
+  return names.length > 0 ? t('Rules: #', names.join(', ')) : t('Rules');
+}
+
+function ruleItems(props: PageProps, system: string | null | undefined): TemplateResult {
+  const { viewModel, dispatch } = props;
+  const { scenario } = viewModel;
   const rules = rulesOf(scenario);
   const item = (rule: RuleOption) => {
     const isOn = rules.includes(rule);
@@ -170,21 +178,32 @@ function rulesMenu(props: PageProps, system: string | null | undefined): Templat
     const { label, detail } = RULE_TEXTS[rule];
     return menuItem({ id: rule, label: t(label), detail: t(detail), isOn, press });
   };
-  const names = system ? [system] : rules.map((rule) => t(RULE_TEXTS[rule].label));
-  if (disabledRules(scenario).length > 0) names.push(t('modified'));
-  let label = names.length > 0 ? t('Rules: #', names.join(', ')) : t('Rules');
-  if (state.page.width < RULE_NAMES_FROM)
-    label = t(rules.length > 0 && state.page.width >= RULE_COUNT_FROM ? 'Rules (#)' : 'Rules', rules.length);
+  const isAsInPaper = ruleNames(props, system).length === 0 && !departureFromPaper(scenario);
   const effect =
     movesOf(scenario).moves.length > 0 ? 'A change replays the same moves.' : 'A change replays this run.';
-  return toolsMenu(
-    { id: 'rules', label },
-    html`<p>${names.length > 0 || departureFromPaper(scenario) ? nothing : `${t('The rules are as in the paper.')} `}${t(effect)}</p>${RULE_OPTIONS.map(item)}${moveByMoveViews(props)?.systemList(props)}`,
-  );
+  return html`<p>${isAsInPaper ? `${t('The rules are as in the paper.')} ` : nothing}${t(effect)}</p>${RULE_OPTIONS.map(item)}${moveByMoveViews(props)?.systemList(props)}`;
 }
 
-function optionsMenu(props: PageProps, size: Content): TemplateResult {
-  const { viewModel, state, dispatch } = props;
+/** What a narrow page has under *Options*, because its title row has no room. */
+function setupItems(props: PageProps): TemplateResult {
+  const { viewModel, dispatch } = props;
+  const moveByMove = menuItem({
+    id: 'move-by-move',
+    label: t('Move by move'),
+    detail: t('Time waits for your next move'),
+    isOn: isMoveByMove(viewModel.scenario),
+    press: () => dispatch({ type: 'moveByMoveToggled' }),
+  });
+  const size = sizeItems(props);
+  const system = moveByMoveViews(props)?.systemOf(props);
+  const rules = () =>
+    html`<div role="group" aria-label=${t('Rules')}>${ruleItems(props, system)}</div><hr />`;
+  return html`${hasSwitch(props) ? moveByMove : nothing}${size}${size === nothing ? nothing : html`<hr />`}
+    ${hasRules(props) ? guard([viewModel.scenario, system], rules) : nothing}`;
+}
+
+function optionsMenu(props: PageProps, isSetupInRow: boolean): TemplateResult {
+  const { state, dispatch } = props;
   // The label of an item determines its action.
   const item = (
     id: string,
@@ -201,7 +220,6 @@ function optionsMenu(props: PageProps, size: Content): TemplateResult {
         press: () => dispatch(action),
       }),
     );
-  const [hasAnalysis, hasMoves] = [showsAnalysis(viewModel, state), isFlowOpen(viewModel, state)];
   const edit = item(
     'edit',
     EDIT_RUN,
@@ -212,37 +230,20 @@ function optionsMenu(props: PageProps, size: Content): TemplateResult {
     key: 'Q',
     detail: 'Who can win, and what is safe?',
   });
-  const analysis = item('analysis', hasAnalysis ? 'Hide the analysis' : 'Show the analysis', {
-    type: 'analysisChosen',
-    extent: hasAnalysis ? 'none' : 'auto',
-  });
-  const moves = item('moves', hasMoves ? 'Hide the moves' : 'Show the moves', {
-    type: 'flowToggled',
-    isOpen: !hasMoves,
-  });
   const startOver = item(
     'start-over',
     'Start over',
     { type: 'runEdited', edit: { type: 'startOver' } },
     { detail: startOverHint(state) },
   );
-  const moveByMove = () =>
-    menuItem({
-      id: 'move-by-move',
-      label: t('Move by move'),
-      isOn: isMoveByMove(viewModel.scenario),
-      press: () => dispatch({ type: 'moveByMoveToggled' }),
-    });
   const hasStartOver = !isRunFixed(state) && !fitsStartOver(state.page);
   // A dialog can have *Options* too, so this one needs a longer accessible name.
   return toolsMenu(
     { id: 'tools', label: t('Options'), name: t('Stage options') },
-    html`${hasStartOver ? startOver : nothing}${hasSwitchInMenu(state) ? moveByMove() : nothing}${size}${size === nothing ? nothing : html`<hr />`}${isRunFixed(state) || state.isEmbedded ? nothing : edit}${isSolving(state) ? nothing : ask}
+    html`${hasStartOver ? startOver : nothing}${isSetupInRow ? nothing : setupItems(props)}${isRunFixed(state) || state.isEmbedded ? nothing : edit}${isSolving(state) ? nothing : ask}
       ${hasPresentButton(props) || state.isEmbedded ? nothing : item('present', 'Present', togglePresent(state))}
       ${state.home === '' ? item('lessons', 'Lessons', SHOW_LESSONS, { key: 'L' }) : nothing}
       <hr />
-      ${offersAnalysis(viewModel, state) ? analysis : nothing}
-      ${offersFlow(viewModel, state) && hasRoomForFlow(state) && !hasTask(state) ? moves : nothing}
       ${item('help', 'Keys and colours', { type: 'overlayToggled', overlay: 'help' }, { key: '?' })}`,
   );
 }

@@ -6,7 +6,6 @@ import { logsDiagram } from '../../../diagrams/logs/logs.ts';
 import { layOutLogs, ON_STAGE, stageLogs } from '../../../diagrams/logs/stage-logs.ts';
 import { termClass } from '../../../diagrams/types.ts';
 import { drawElement } from '../../../embed/headless/elements.ts';
-import { WIDE_LOGS } from '../../../stage/panels/stage/shapes.ts';
 import { startEngine } from '../../engine.ts';
 import { stage } from '../../stage.ts';
 

@@ -8,12 +8,11 @@ import { LAYOUTS } from '../../../app/page.ts';
 import { LATER_PARTS } from '../../../app/screen-code.ts';
 import type { AppState } from '../../../app/state.ts';
 import { initSync, Session } from '../../../pkg/raft_wasm.js';
-import { GRID } from '../../../stage/panels/stage/grid-code.ts';
 import { ViewModelBuilder } from '../../../stage/state/view-model.ts';
 import { withScene } from '../../unrendered-page.ts';
 
 initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
-await Promise.all([GRID, LAYOUTS.stage, ...LATER_PARTS].map((part) => part.load()));
+await Promise.all([LAYOUTS.stage, ...LATER_PARTS].map((part) => part.load()));
 
 const BUSY = `raft 1
 servers 9

@@ -3,7 +3,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { clusterState } from '../../../../base/engine/cluster-state.ts';
 import type { Session } from '../../../../base/engine/engine.ts';
-import { brokenLeaseAt } from '../../../../features/reads/differing-reads.ts';
 import { askFiveWays } from '../../../../features/reads/five-ways.ts';
 import { verdictOf } from '../../../../run/explain/five-reads.ts';
 import { FRESH_RUN, FRESH_RUN_US } from '../../../../run/scenario/fresh-run.ts';

@@ -8,7 +8,6 @@ import type { FiveReads } from '../../../../features/reads/state.ts';
 import { answerText, isProven, verdictOf } from '../../../../run/explain/five-reads.ts';
 import { reasonText } from '../../../../run/explain/read-reasons.ts';
 import { WAYS } from '../../../../run/explain/ways-to-read.ts';
-import { READ_CASES } from '../../../../run/scenario/read-question.ts';
 import { ENGINE, startEngine } from '../../../engine.ts';
 import { scenarioTexts } from '../../../scenarios.ts';
 import { unrenderedPage } from '../../../unrendered-page.ts';

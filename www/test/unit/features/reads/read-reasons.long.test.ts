@@ -3,7 +3,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { settingValue } from '../../../../base/engine/settings.ts';
-import { differenceAt } from '../../../../features/reads/differing-reads.ts';
 import { askFiveWays } from '../../../../features/reads/five-ways.ts';
 import type { Frame, ServerFrame } from '../../../../generated/engine.ts';
 import { hasStale, type ReadRow, verdictOf } from '../../../../run/explain/five-reads.ts';
