@@ -16,12 +16,7 @@ const DEFERRED = [
   'stage/panels/unreadable.ts',
   'stage/controller/event-actions.ts',
 ];
-const AFTER_OPENING = [
-  ...DEFERRED,
-  'stage/panels/stage/grid.ts',
-  'stage/panels/stage/tools.ts',
-  'app/figure-text.ts',
-];
+const AFTER_OPENING = [...DEFERRED, 'stage/panels/stage/tools.ts', 'app/figure-text.ts'];
 /** No figure needs these, whereas many need the narrator. */
 const HISTORY_AND_STOPS = ['stage/controller/history-parts.ts', 'stage/state/stops/moment.ts'];
 /** What every figure needs. */

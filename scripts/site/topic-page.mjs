@@ -78,7 +78,7 @@ function lessonLine({ name, title, minutes }, isInEvening, { t, link, englishLin
 function scenarioLine({ name, title }, { t, link, up }) {
   const label = escaped(t('Present: #', t(title)));
   const present = `<a class="aside" href="${up}?scenario=${name}&amp;view=stage&amp;present=1" aria-label="${label}">${t('Present')}</a>`;
-  return `${link(`?scenario=${name}&view=stage`, t(title))} ${present}`;
+  return `${link(`?scenario=${name}&view=stage&flow=0`, t(title))} ${present}`;
 }
 
 /** @type {(topic: TopicFile, all: TopicFile[], shelves: Shelf[], still: DrawnStill | undefined, edition: Edition) => string} */

@@ -38,6 +38,8 @@ export interface Spotlight {
   readonly hasLeases?: boolean;
   /** A still keeps its heartbeats. */
   readonly hasHeartbeats?: boolean;
+  /** Whether the sentence names an entry by its index. */
+  readonly hasIndexes?: boolean;
   /** The layer `disks` tells the process from the page cache. */
   readonly hasPageCache?: boolean;
   /** Logs and rows of servers stay in the order of their numbers, as far as a partition allows. */

@@ -111,6 +111,8 @@ export interface Ui {
   readonly latestKey?: string | undefined;
   /** Whether a value or lease in the spotlight takes the place of another label, so that no server moves. */
   readonly isSteady?: boolean;
+  /** Whether the cluster and the logs leave out the words and numbers that they can do without. */
+  readonly isTerse?: boolean;
   /** Whether only one message of a broadcast has words, as on a phone. */
   readonly labelsBroadcastsOnce?: boolean;
   /** The entries that servers have removed since the last command. */

@@ -452,7 +452,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     const atUs = form ? timeInCase(form, index, scene.atUs) : scene.atUs;
     const history = { isPastEnd: this.#isPastEnd || null };
     const mode = modeOf('play', { clientNames: scene.names });
-    return { run: { text }, scene: { mode, view: 'stage', atUs, history } };
+    return { run: { text }, scene: { mode, view: 'stage', atUs, hasFlow: false, history } };
   }
 
   #send(type: string, detail: unknown): void {

@@ -502,7 +502,7 @@ const PAGE: Readonly<Record<string, readonly PanelAction[]>> = {
   'Turn off a rule of Raft': opens('Show the rules', '.more-body .rule'),
   'Move by move': [does('Move by move', (trial) => expect(isMoveByMove(scenarioOf(trial))).toBe(true))],
   Timeouts: opens('Open', '.timeouts .time-slider'),
-  'Compare reads': opens('Open', '.read-row'),
+  'Compare reads': opens('Open', '.read-cell'),
   'Ask the logs': [does('Open', (trial) => expect(scene(trial).mode.type).toBe('logs'))],
   'Start over': [
     does(

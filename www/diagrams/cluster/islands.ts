@@ -11,7 +11,7 @@ import { lineWithGaps } from '../keep-clear.ts';
 import { alikeOf } from '../large-clusters.ts';
 import { classes } from '../selectable.ts';
 import { fitted, lineBox, textWidth } from '../text-size.ts';
-import type { Name } from '../types.ts';
+import type { Name, Ui } from '../types.ts';
 import { type ClusterLayout, centreOf, type Ground } from './layout.ts';
 import { sideOf } from './partition-sides.ts';
 import { sitesOf } from './sites.ts';
@@ -23,6 +23,8 @@ export interface Census {
   readonly verdicts: readonly string[];
   /** Whether its servers are too few to commit anything. */
   readonly isMinority: boolean;
+  /** Whether the heading has only the verdict, because the reader can count the servers on the island. */
+  readonly hidesCount?: boolean;
 }
 
 /** The frame with the members that one side of a partition knows. During a change of members, each side acts on what it knows. */
@@ -32,7 +34,7 @@ export function asKnownTo(name: Name, frame: Frame): Frame {
 }
 
 /** Counts the running voters of a group. Servers that are in no group reach it, so they count too: `3 of 5, with S3`. */
-export function censusOf(group: readonly Name[], frame: Frame, ui: Styled = {}): Census {
+export function censusOf(group: readonly Name[], frame: Frame, ui: CensusUi = {}): Census {
   const isBetween = (id: Name) => frame.groups?.every((one) => !one.includes(id)) ?? false;
   const reached = frame.servers.filter(({ id }) => group.includes(id) || isBetween(id));
   if (reached.length === 0)
@@ -69,11 +71,16 @@ export function censusOf(group: readonly Name[], frame: Frame, ui: Styled = {}):
     counts: [...(shared.length > 0 ? [`${long}, ${withShared}`] : []), long, short, fractions.join(', ')],
     verdicts: isEnough ? [labelOf(ui, yes), '✓'] : [labelOf(ui, no), '✗'],
     isMinority: !isEnough,
+    ...(ui.isTerse && long === count && shared.length === 0 && frame.groups !== null && { hidesCount: true }),
   };
 }
 
 /** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
-export function censuses({ grounds }: ClusterLayout, whole: Frame, ui: Styled): ReadonlyMap<Ground, Census> {
+export function censuses(
+  { grounds }: ClusterLayout,
+  whole: Frame,
+  ui: CensusUi,
+): ReadonlyMap<Ground, Census> {
   const sites = whole.groups ? null : sitesOf(whole, ` ${labelOf(ui, 'to')} `);
   const groups = whole.groups ?? sites?.groups ?? [];
   return new Map(
@@ -95,12 +102,18 @@ export function censuses({ grounds }: ClusterLayout, whole: Frame, ui: Styled): 
   );
 }
 
+type CensusUi = Styled & Pick<Ui, 'isTerse'>;
+
 /** The height of a line in a heading. */
 const LINE = 13;
 
 /** The lines of a heading, as detailed as its size allows. */
-function headingLines({ counts, verdicts }: Census, { width, height }: Ground['heading']): string[] {
+function headingLines(
+  { counts, verdicts, hidesCount }: Census,
+  { width, height }: Ground['heading'],
+): string[] {
   const fitting = (texts: readonly string[]) => fitted(texts, width + 4, 11, true); // the island has a margin
+  if (hidesCount) return [fitting(verdicts)];
   if (height >= 2 * LINE) return [fitting(counts), fitting(verdicts)];
   if (counts[0] === '') return [];
   const joined = verdicts.flatMap((verdict) =>

@@ -112,6 +112,8 @@ export function entryTexts(cell: LogCell, ui: Styled): string[] {
 function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   const { ui, dispatch, settledIndex = 0 } = view;
   const grid = sizedFor(cell.index, view.grid);
+  const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
+  const isNoOp = cell.kind === 'noop';
   const hasOnlyTerms =
     view.hasOnlyTerms || grid.onlyTerms?.has(cell.index) || (ui.isOnStage && isInitialEntry(cell));
   const { index, term, text } = cell;
@@ -123,12 +125,19 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   const isTabStop = isSelectedRow(s, ui);
   const isChosen = isTabStop && ui.selection?.type === 'entry' && ui.selection.index === index;
   const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
-  const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
-  const hasTerm = hasOnlyTerms || (!s.twoPhase && !isHidden(ui, 'term-numbers'));
+  // Terse logs have each term once in a row, and it replaces the word of a no-op.
+  const repeatsTerm =
+    ui.isTerse &&
+    isInView(index - 1, grid) &&
+    s.log.some((one) => one.index === index - 1 && one.term === term);
+  const startsTerm = ui.isTerse && isNoOp && emphasis !== 'marked';
+  const hasTerm =
+    hasOnlyTerms || (!s.twoPhase && !isHidden(ui, 'term-numbers') && !repeatsTerm && !startsTerm);
   const isSettled = isCommitted && index <= settledIndex && emphasis !== 'marked' && !isWrong;
-  const isBlank = cell.kind === 'noop' && !isNamed('no-ops', ui.spotlight);
+  const isBlank = isNoOp && !isNamed('no-ops', ui.spotlight);
   const state = [
     isBlank,
+    startsTerm,
     isSettled,
     storage,
     isCommitted,
@@ -144,7 +153,8 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   ];
   return guard([s.id, index, term, text, grid.cell.width, grid.cell.height, hasOnlyTerms, ...state], () => {
     const isRound = cell.kind === 'configuration';
-    const texts = isBlank ? [''] : entryTexts(cell, ui);
+    let texts = isBlank ? [''] : entryTexts(cell, ui);
+    if (startsTerm) texts = [labelOf(ui, 't#', term)];
     const content = `${isRound ? 'voters ' : ''}${text}`;
     // On the stage, the term precedes the content as it does in the cell (WCAG 2.5.3).
     const withTerm = ui.isEnlarged

@@ -182,12 +182,13 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
     news || (look.isGuided && !layout.hasIndexes)
       ? clamp(lastIndex + 1 - grid.from, 1, grid.count)
       : grid.count;
+  const hasHeader = !ui.isTerse || grid.from > 1 || ui.spotlight?.hasIndexes || ui.selection !== null;
   const backdrop = look.backdrop?.(
     grid,
     rows.map((row) => ({ server: row.server, y: topOf(row) })),
   );
   const content = svg`<g transform=${translate(plan)}>
-      ${backdrop}${scroll?.slider ?? nothing}${indexHeader({ ...grid, count: used }, 7)}${news?.removedHeading(grid, right, 7)}
+      ${backdrop}${scroll?.slider ?? nothing}${hasHeader ? indexHeader({ ...grid, count: used }, 7) : nothing}${news?.removedHeading(grid, right, 7)}
       ${look.title && grid.from === 1 ? label(look.title, { x: 0, y: 7 }, FONT_SIZE, 'log-index start') : nothing}
       ${aside ? label(fitted([labelOf(ui, aside.heading)], asideWidth), { x: right + (asideWidth + (aside.inset ?? 0)) / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
       ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
@@ -234,9 +235,10 @@ function layersOf(
   const others = [...(look.layers ?? []), ...(passing ? [passing] : [])];
   const entries = look.isGuided ? { legend: () => legendInColour(frame, ui, 0, true) } : look.entries;
   const items = legendItems([...progress, news?.entries ?? entries ?? ENTRIES, look.aside ?? {}], frame, ui);
-  if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(ui, look));
+  if (frame.protocol === 'raft' && !look.hasOnlyTerms && !ui.isTerse) items.push(termItem(ui, look));
   items.push(...legendItems(others, frame, ui));
-  return { layers: [...others, ...progress], items, hasIndexes };
+  const worded = ui.isTerse ? items.map((item) => ({ ...item, texts: item.texts.slice(-1) })) : items;
+  return { layers: [...others, ...progress], items: worded, hasIndexes };
 }
 
 /** The leaders' counts, and a plan that has room for them. */

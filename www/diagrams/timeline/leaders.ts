@@ -3,7 +3,7 @@
 import { svg } from 'lit-html';
 import { filledIn } from '../../base/translations/phrase.ts';
 import type { LaneSpan, OutageSpan, TermSpan, TimelineLanes } from '../../generated/engine.ts';
-import { labelOf, translated } from '../appearance.ts';
+import { labelOf, nameOf, translated } from '../appearance.ts';
 import { type Box, clamp, round, type Window } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';
 import { termClass } from '../types.ts';
@@ -39,10 +39,17 @@ export function lackOfTerm(span: TermSpan, data: TimelineLanes): TermLack {
 const LEAST_ELECTION = 3;
 
 /** One lane for all servers, as in Figure 5 of the paper. */
-export function drawLeaders(sheet: Sheet, row: Row, data: TimelineLanes, withTerms: boolean): void {
+export function drawLeaders(
+  sheet: Sheet,
+  row: Row,
+  data: TimelineLanes,
+  labels: 'terms' | 'roles' | 'names',
+): void {
   const stretches = data.terms.map((span): Stretch => {
     const look = span.leader !== null ? 'leader' : span.term > 0 ? 'candidate' : 'empty';
-    return { ...span, look, texts: termTexts(sheet.ui, span, lackOfTerm(span, data), withTerms) };
+    if (labels === 'names')
+      return { ...span, look, texts: span.leader === null ? [] : [nameOf(sheet.ui, span.leader)] };
+    return { ...span, look, texts: termTexts(sheet.ui, span, lackOfTerm(span, data), labels === 'terms') };
   });
   const isVisible = (one: Stretch) => one.look !== 'candidate' || sheet.box(one, row).width >= LEAST_ELECTION;
   drawStretches(sheet, row, merged(sheet, stretches).filter(isVisible));
@@ -186,13 +193,20 @@ function nameCrowd(sheet: Sheet, row: Row, placed: readonly PlacedOutage[]): voi
 }
 
 /** A length alone means nothing to a newcomer. */
-function withNamedOutage([sentence, length]: readonly string[], { ui }: Sheet): string[] {
+function withNamedOutage([sentence, length]: readonly string[], { ui }: Sheet, isBrief: boolean): string[] {
   if (!sentence || !length) return [];
-  return [sentence, filledIn(translated(ui, '# outage'), length), translated(ui, 'outage'), length];
+  const short = [translated(ui, 'outage'), length];
+  return isBrief ? short : [sentence, filledIn(translated(ui, '# outage'), length), ...short];
 }
 
 /** Tints the gaps in the lane of the leaders. A length that does not fit into its gap is on a tab below it. */
-export function drawGaps(sheet: Sheet, lane: Row, below: Row | null, data: TimelineLanes): void {
+export function drawGaps(
+  sheet: Sheet,
+  lane: Row,
+  below: Row | null,
+  data: TimelineLanes,
+  isBrief = false,
+): void {
   const placed = placeOutages(sheet, lane, data);
   if (below) nameCrowd(sheet, below, placed);
   for (const { box, within, texts } of placed) {
@@ -203,7 +217,7 @@ export function drawGaps(sheet: Sheet, lane: Row, below: Row | null, data: Timel
     const spots = [middle, ...(below ? [] : [{ x: box.x + 3, side: 'start' } as const])];
     if (
       sheet.label(
-        sheet.ui.appearance ? texts : withNamedOutage(texts, sheet),
+        sheet.ui.appearance ? texts : withNamedOutage(texts, sheet, isBrief),
         spots.map((spot) => ({ ...spot, within: inside })),
         lane,
         STYLE,

@@ -72,7 +72,7 @@ export function drawTimeline(
   if (axis) drawAxis(sheet, axis);
   drawNoteLines(sheet, notes, hasCluster ? cluster : { y: cluster.y, height: height - cluster.y });
   if (layout.terms) drawTerms(sheet, layout.terms, data);
-  if (leaders) drawLeaders(sheet, leaders, data, layout.terms === null);
+  if (leaders) drawLeaders(sheet, leaders, data, layout.terms === null ? 'terms' : 'roles');
   if (notesRow && hasLayer(choice, 'leases')) drawHandovers(sheet, notesRow, cluster, data);
   for (const { members: row, ids } of layout.servers)
     if (row)

@@ -65,6 +65,8 @@ export interface RunMoment {
   readonly violationsUs: readonly number[];
   /** The part of the run that another diagram shows. */
   readonly detailed?: Window | null;
+  /** Whether the single lane names only its leaders and its outages. */
+  readonly isBrief?: boolean;
 }
 
 export const commandTimes = ({ script }: Scenario): number[] =>
@@ -77,7 +79,7 @@ const MOST_NOTES = 4;
 
 export function drawRun(layout: RunLayout, moment: RunMoment, ui: Styled = {}): TemplateResult {
   const { axis, fontSize, lanes, body, notes } = layout;
-  const { atUs, reachedUs } = moment;
+  const { atUs, reachedUs, isBrief = false } = moment;
   const data = moment.data && withoutFirstElection(moment.data);
   const sheet = new Sheet(ui, axis.main, fontSize);
   const x = Math.round(xOnAxis(axis, atUs));
@@ -91,9 +93,9 @@ export function drawRun(layout: RunLayout, moment: RunMoment, ui: Styled = {}): 
     if (faults.length <= MOST_NOTES) drawNoteTexts(sheet, faults, notes);
     if (data.timers.some((timer) => sheet.shows(timer))) drawTimerKey(sheet, notes, fontSize);
   } else if (data) {
-    drawLeaders(sheet, body, data, true);
+    drawLeaders(sheet, body, data, isBrief ? 'names' : 'terms');
     drawStaleLeaders(sheet, body, data);
-    drawGaps(sheet, body, null, data);
+    drawGaps(sheet, body, null, data, isBrief);
   }
   const [from, to] = [sheet.x(atUs), sheet.x(reachedUs)];
   const bottom = body.y + body.height;

@@ -42,16 +42,15 @@ function answers(reads: FiveReads, props: ReadsProps): TemplateResult {
 
 /** The question as a sentence, whose client, server and key the reader can change. */
 function heading(
-  { question, clients, keys, hasNewClient }: FiveReads,
+  { question, clients, keys }: FiveReads,
   { viewModel, dispatch }: ReadsProps,
 ): TemplateResult {
   const { frame } = viewModel;
-  // While a cell is played, its client has joined the run.
-  const isNew = (name: string) => (name === question.client ? hasNewClient : isNewClient(frame, name));
   const list = (part: keyof ReadQuestion, label: string, all: readonly string[]) => {
     const wish = ({ target }: Event) =>
       dispatch({ type: 'readWished', wish: { ...question, [part]: (target as HTMLSelectElement).value } });
-    const optionText = (name: string) => (part === 'client' && isNew(name) ? t('new|client') : name);
+    const optionText = (name: string) =>
+      part === 'client' && isNewClient(frame, name) ? t('new|client') : name;
     return html`<select aria-label=${label} @change=${wish}>${[...new Set([...all, question[part]])].map(
       (name) =>
         html`<option value=${name} .selected=${live(name === question[part])}>${optionText(name)}</option>`,
@@ -60,7 +59,7 @@ function heading(
   const servers = frame.servers.map(({ id }) => id);
   const ifWide = (words: string) => html`<span class="if-wide">${words}</span>`;
   const choice = list('client', t('Client'), clients);
-  const client = hasNewClient
+  const client = isNewClient(frame, question.client)
     ? [ifWide(t('A |client')), tParts('# client', choice)]
     : [ifWide(t('Client |asker')), choice];
   return html`<h2>${tParts('# asks # for #', client, list('server', t('Server'), servers), list('key', t('Key'), keys))}${ifWide(t(' in five ways'))}</h2>`;

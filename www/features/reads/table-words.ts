@@ -14,9 +14,9 @@ import { columnOf } from './shown-reads.ts';
 import type { CaseName, CaseObstacle, FiveReads, ReadCase, ReadColumn } from './state.ts';
 
 export const HEADINGS: Readonly<Record<CaseName, string>> = {
-  follower: translatable('A follower is cut off'),
-  replaced: translatable('The leader is replaced'),
-  frozen: translatable('…and it was frozen'),
+  follower: translatable('Follower cut off'),
+  replaced: translatable('Leader replaced'),
+  frozen: translatable('Frozen leader replaced'),
 };
 
 export const OBSTACLES: Readonly<Record<CaseObstacle, string>> = {

@@ -9,6 +9,7 @@ import { classes } from '../../diagrams/selectable.ts';
 import { type ReadRow, readValue, roughly, tookUs, verdictOf } from '../../run/explain/five-reads.ts';
 import type { Way } from '../../run/explain/ways-to-read.ts';
 import { WAYS, WAYS_TO_READ } from '../../run/explain/ways-to-read.ts';
+import { isNewClient } from '../../run/scenario/read-question.ts';
 import { answerLink } from '../../stage/panels/answer-link.ts';
 import { lines } from '../../stage/panels/icons.ts';
 import { withServerNames } from '../../stage/panels/renamed.ts';
@@ -32,7 +33,7 @@ export function readTable(reads: FiveReads, props: ReadsProps): TemplateResult {
       <th scope="col" class="of-messages"><span>${t('Messages')}<span class="soft">${headingOf(chosen)}</span></span></th></tr></thead>
     <tbody>${WAYS.map((way) => withServerNames(modeRow(way, reads, props), viewModel.ui))}</tbody>`;
   return html`<table class="read-table" aria-label=${t('Read modes')} aria-busy=${!isComplete} .style=${playheadOf(reads, props)}>
-    ${guard([reads, chosen, state.home], draw)}</table>`;
+    ${guard([reads, chosen, state.home, viewModel.frame.clients.length], draw)}</table>`;
 }
 
 /** Where the playhead is among the messages of the cell that the run plays. */
@@ -89,14 +90,14 @@ function answer({ read }: ReadRow, { question }: ReadColumn): TemplateResult | s
 }
 
 /** The lanes are a button that opens the sequence diagram. A narrow panel has only its icon. */
-function messages(way: Way, reads: FiveReads, { state, dispatch }: ReadsProps): unknown {
+function messages(way: Way, reads: FiveReads, { viewModel, state, dispatch }: ReadsProps): unknown {
   const chosen = chosenCase(state);
   const column = columnOf(reads, chosen);
   const row = column?.rows.find((one) => one.way === way);
   if (!column || !row) return nothing;
-  const { question, rows, hasNewClient } = column;
+  const { question, rows } = column;
   const isPlayed = reads.played?.way === way && reads.played.readCase === chosen;
   return html`<button type="button" class=${classes('read-messages', verdictOf(row.read), isPlayed && 'played')} aria-label=${t('Show the messages: #', t(WAYS_TO_READ[way].name))} title=${t('Show its messages')}
     @click=${() => dispatch({ type: 'sceneChanged', changes: { messagesOf: way } })}>
-    ${laneNames(row.read, question, hasNewClient ? t('client') : question.client)}<span class="course">${readCourse(row, question, axisUs(rows.map(({ read }) => read)))}</span>${SEQUENCE_ICON}</button>`;
+    ${laneNames(row.read, question, isNewClient(viewModel.frame, question.client) ? t('client') : question.client)}<span class="course">${readCourse(row, question, axisUs(rows.map(({ read }) => read)))}</span>${SEQUENCE_ICON}</button>`;
 }

@@ -7,10 +7,12 @@
 import type { PhraseValue } from '../../base/translations/phrase.ts';
 import { type Caption, isResult, valuesIn } from './caption.ts';
 
-export type CaptionTopic = 'logs' | 'clients' | 'heartbeats' | 'timers' | 'leases' | 'disks' | 'nextIndex';
+export type CaptionTopic =
+  'logs' | 'indexes' | 'clients' | 'heartbeats' | 'timers' | 'leases' | 'disks' | 'nextIndex';
 
 const TOPICS: Record<CaptionTopic, { types: PhraseValue['type'][]; words: RegExp }> = {
   logs: { types: ['log', 'entries', 'indexes'], words: /\b(no-?op|logs?|entry|entries)\b|日志|条目|空操作/i },
+  indexes: { types: ['indexes'], words: /\b(entry|entries|index) \d|Index\b|条目 ?\d/i },
   clients: { types: ['client'], words: /\bC\d+\b|client|客户端/i },
   heartbeats: { types: ['heartbeats'], words: /heartbeat|心跳/i },
   timers: { types: [], words: /timer|time[sd]? ?out|random time|came in time|超时|计时器/i },

@@ -10,7 +10,7 @@ import { drawerOf, hasMore, screenOf, singleViewOf } from '../scene/screen.ts';
 import { hasGrid } from '../state/flow.ts';
 import { holdsStill } from '../state/page-shape.ts';
 import { hasTask } from '../state/slots.ts';
-import { type State, stagePanelOf } from '../state/state.ts';
+import { stagePanelOf } from '../state/state.ts';
 import type { PageProps } from './card.ts';
 import { drawerButton } from './drawer/opener.ts';
 import { lines } from './icons.ts';
@@ -18,7 +18,7 @@ import { MORE } from './more/load.ts';
 import { PARTS } from './on-demand.ts';
 import { placeholder } from './placeholder.ts';
 import { actionOf, type Item, isPossible, type MainAction, mainActions } from './selection-actions.ts';
-import { hasRoomForLanes, type TimelineText, timelineRows } from './stage/timeline-rows.ts';
+import { hasRoomForLanes, timelineRows } from './stage/timeline-rows.ts';
 
 type Content = TemplateResult | typeof nothing;
 
@@ -62,12 +62,11 @@ function needsLanes({ state }: PageProps): boolean {
 
 export function rowsBelow(props: PageProps): RunRows {
   const { viewModel, state } = props;
-  return timelineRows(state.page, needsLanes(props) ? laneCount(viewModel.frame) : 0, timelineTextOf(state));
-}
-
-export function timelineTextOf(state: State): TimelineText {
-  if (hasGrid(state)) return 'medium';
-  return screenOf(state).isFull ? 'large' : 'small';
+  return timelineRows(
+    state.page,
+    needsLanes(props) ? laneCount(viewModel.frame) : 0,
+    screenOf(state).isFull ? 'large' : 'small',
+  );
 }
 
 const ICONS: Readonly<Record<MainAction, TemplateResult>> = {

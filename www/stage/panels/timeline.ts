@@ -32,6 +32,7 @@ export interface TimelineProps {
   readonly hasStops?: boolean;
   /** Elsewhere, the page shows the time and handles the End key. */
   readonly isOnStage?: boolean;
+  readonly isBrief?: boolean;
   readonly servers: readonly string[];
   readonly names?: Ui['names'];
   readonly translations?: Ui['translations'];
@@ -120,20 +121,30 @@ class Timeline extends Directive {
       commandsUs,
       violationsUs,
       isOnStage = false,
+      isBrief = false,
       detailed = null,
     } = this.#props;
     const [window, reachedUs, endUs] = [this.#window as Window, this.#reachedUs, this.#endUs()];
     const data = this.#lanesOf(window);
     const times = [window.fromUs, window.toUs, atUs, reachedUs, endUs, detailed?.fromUs, detailed?.toUs];
     const counts = [commandsUs.length, violationsUs.length, names?.size];
-    const key = [this.#data?.key, times, counts, width, rows.height, rows.fontSize, isOnStage].join();
+    const key = [
+      this.#data?.key,
+      times,
+      counts,
+      width,
+      rows.height,
+      rows.fontSize,
+      isOnStage,
+      isBrief,
+    ].join();
     if (key === this.#drawn) return noChange;
     this.#drawn = key;
     this.#layout = layOutRun(rows, servers, { window, endUs }, width, isOnStage);
     const past = data && pastOf(data, reachedUs);
     return drawRun(
       this.#layout,
-      { data: past, atUs, reachedUs, commandsUs, violationsUs, detailed },
+      { data: past, atUs, reachedUs, commandsUs, violationsUs, detailed, isBrief },
       { names, translations },
     );
   }

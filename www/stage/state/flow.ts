@@ -1,6 +1,6 @@
 // Decides whether the stage offers and shows the message flow and the analysis.
 
-import { isFullStage } from '../scene/screen.ts';
+import { drawerOf, isFullStage, isPresenting } from '../scene/screen.ts';
 import { hasMoves, offersEvents, selectedRound, wantsList } from './column.ts';
 import { showsOnlyOpening } from './opening.ts';
 import { hasTask } from './slots.ts';
@@ -31,3 +31,10 @@ export const offersAnalysis = (viewModel: ViewModel, state: State): boolean =>
 /** Whether the column has the analysis when it is open. */
 export const showsAnalysis = (viewModel: ViewModel, state: State): boolean =>
   state.scene.analysis !== 'none' && offersAnalysis(viewModel, state);
+
+/** While *Explain* and the drawer are closed, the pictures and the timeline leave out the words that the sentence does not need. */
+export const isTerse = (viewModel: ViewModel, state: State): boolean =>
+  offersAnalysis(viewModel, state) &&
+  !isFlowOpen(viewModel, state) &&
+  drawerOf(state) === 'none' &&
+  !isPresenting(state);

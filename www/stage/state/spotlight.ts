@@ -27,6 +27,7 @@ export function spotlightOf({ text, phrases, claims = [], unnamed = [], about }:
     nextIndexOf: all('nextIndex').flatMap(({ names }) => names),
     hasLeases: all('lease').length > 0,
     ...(isAbout('heartbeats', { text, phrases }) && { hasHeartbeats: true }),
+    ...(isAbout('indexes', { text, phrases }) && { hasIndexes: true }),
     ...(value && { key: value.key }),
     ...(places.length > 0 && {
       entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)),

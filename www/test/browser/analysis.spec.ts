@@ -65,7 +65,7 @@ test('a line that is too long for its box ends with a whole sentence', async ({ 
   const longKey =
     '0ms timeout S1/100ms C1 put replicas=10/300ms isolate S4 S5/310ms C1 put replicas=20/view=stage/at=600ms';
   const texts = page.locator('.analysis-text');
-  for (const link of [`${tooShort}/panel=timeouts`, `${longKey}/panel=timeouts`, `${longKey}/analysis=all`]) {
+  for (const link of [`${tooShort}/flow=1`, `${longKey}/flow=1`, `${longKey}/analysis=all`]) {
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.goto(`./#raft+1/${link.replaceAll(' ', '+')}`);
     await expect(texts.last()).toContainText(link.startsWith(tooShort) ? 'A round trip' : 'stale');

@@ -1,7 +1,6 @@
-// The board after four moves: how much it says, how large, and how its menus answer the keyboard.
+// The stage with its column open, after four moves: how much it says, how large, and how its menus answer the keyboard.
 
 import type { Locator, Page } from '@playwright/test';
-import { overlap } from '../../diagrams/geometry.ts';
 import { accessibilityProblems, expect, rendered, test } from './page.ts';
 import { visibleTexts, visibleTextsBelow } from './small-text.ts';
 
@@ -25,7 +24,7 @@ async function openBoard(page: Page, width: number, height: number): Promise<voi
   await page.goto(`./${FOUR_MOVES}`);
   await expect(button(page, 'Stage options')).toBeVisible();
   await expect(page.locator('.run-timeline')).toBeVisible();
-  if (width < 1200) await expect(button(page, 'Moves (4)')).toBeVisible();
+  if (width < 1200) await expect(button(page, 'Explain')).toBeVisible();
   else {
     await expect(heal(page)).toBeVisible();
     await expect(page.locator('.analysis-line')).toContainText('S1 can commit writes');
@@ -88,19 +87,9 @@ test('at 1366×650, the pictures, the current move, the main line and the contro
     await expect(part).toBeInViewport({ ratio: 0.99 });
 });
 
-test('at 1200 px, Share and More cover nothing in the website’s bar', async ({ page }) => {
-  await openBoard(page, 1200, 700);
-  const tools = await page.locator('.page-tools').boundingBox();
-  const bar = page.getByRole('banner');
-  for (const part of await bar.locator(':is(a, button, input):visible').all()) {
-    const box = await part.boundingBox();
-    expect(tools && box && overlap(tools, box), await part.innerText()).toBe(false);
-  }
-});
-
-test('at 568×320, the tab Moves leaves the cluster its room', async ({ page }) => {
+test('at 568×320, Explain leaves the cluster its room', async ({ page }) => {
   await openBoard(page, 568, 320);
-  await button(page, 'Moves (4)').click();
+  await button(page, 'Explain').click();
   await expect(heal(page)).toBeInViewport();
   const box = await page.locator('svg.cluster').boundingBox();
   expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThan(150);
@@ -159,14 +148,14 @@ test('the keyboard opens the menu of a move, and keeps its place in the list', a
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
-test('a sentence of two lines fits above the timers at 1280×800', async ({ page }) => {
+test('a sentence of two lines fits beside Timeouts at 1280×800', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const caption =
     'The leader has crashed, so the followers hear nothing, and one of them will soon begin an election.';
   await page.goto(
     `./#raft+1/0ms+timeout+S1/100ms+say+.q${caption.replaceAll(',', '.c').replace(/\.$/, '').replaceAll(' ', '+')}.q/view=stage/at=100ms/panel=timeouts`,
   );
-  const sentence = page.locator('.grid-board > .stage-text', { hasText: 'begin an election' });
+  const sentence = page.locator('.stage-text', { hasText: 'begin an election' });
   const { lines, overflow } = await sentence.evaluate((one) => {
     const text = new Range();
     text.selectNodeContents(one);

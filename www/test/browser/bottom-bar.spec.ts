@@ -110,7 +110,7 @@ test('a panel opens beside the drawer, whose events stay at the playhead', async
   await page.goto(`./${CRASH}/view=workbench/at=1500ms`);
   await openDrawer(page, 'Events');
   await control(page, 'reads').click();
-  await expect(page.getByRole('region', { name: 'Compare reads' }).locator('.read-row')).toHaveCount(5);
+  await expect(page.getByRole('region', { name: 'Compare reads' }).locator('.read-cell')).toHaveCount(20);
   await page.keyboard.press('Escape');
   await expect(control(page, 'reads')).toBeFocused();
   await server(page, /^S2, /).click();

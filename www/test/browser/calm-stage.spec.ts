@@ -1,7 +1,7 @@
 // The free stage starts with few controls, and draws each fact once.
 
 import type { Page } from '@playwright/test';
-import { expect, openDrawer, openIntro, rendered, test } from './page.ts';
+import { expect, openDrawer, openIntro, playUntil, rendered, test } from './page.ts';
 import { visibleTexts } from './small-text.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -25,9 +25,8 @@ test('before the first move, the stage has at most 15 controls, and the others m
 }) => {
   await openIntro(page);
   await button(page, 'Skip').click();
-  await expect(page.locator('.move-title')).toHaveText(['Start']);
-  await expect(page.locator('.analysis-line')).toBeVisible();
-  const controls = page.locator('.stage-main :is(button:not(.link, .page-tools *), select):visible');
+  await expect(button(page, 'Explain')).toHaveAttribute('aria-expanded', 'false');
+  const controls = page.locator('.stage :is(button:not(.link), select):visible');
   expect(await controls.count(), (await controls.allTextContents()).join('|')).toBeLessThanOrEqual(15);
   await expect(messageRows(page)).toHaveCount(0);
   await expect(button(page, /undo/i)).toHaveCount(0);
@@ -39,16 +38,60 @@ test('before the first move, the stage has at most 15 controls, and the others m
   await expect(button(page, /^Undo/)).toBeVisible();
   await expect(button(page, 'Start over')).toBeVisible();
   expect(await places()).toEqual(before);
-  for (let stops = 0; stops < 3; stops++) await page.keyboard.press('ArrowRight');
+  await playUntil(page, button(page, 'See the messages'), 'ArrowRight');
+  await button(page, 'See the messages').press('Enter');
   await expect(messageRows(page)).not.toHaveCount(0);
+  await expect(button(page, 'Explain')).toBeFocused();
 });
 
-/** The words below the top bar, which ends with *Options*. A number such as 1 400 is one word. */
+test('the browser remembers Explain, and a link shows what its sender had open', async ({ page }) => {
+  await openIntro(page);
+  await button(page, 'Skip').click();
+  await expect(page).toHaveURL(/flow=0/);
+  const closed = page.url();
+  await button(page, 'Explain').click();
+  await expect(page).toHaveURL(/flow=1/);
+  const later = await page.context().newPage();
+  for (const [url, isOpen] of [
+    ['./', true],
+    [closed, false],
+  ] as const) {
+    await later.goto(url);
+    await expect(button(later, 'Explain')).toHaveAttribute('aria-expanded', String(isOpen));
+  }
+});
+
+test('the opening shows the word no-op only once it has explained it', async ({ page }) => {
+  await openIntro(page);
+  const sentence = page.locator('.stage-text', { hasText: 'no-op' });
+  await expect(page.locator('.entry.committed').first()).toBeVisible();
+  expect(await wordsOn(page)).not.toContain('no-op');
+  await playUntil(page, sentence, 'ArrowRight');
+  await expect(page.locator('.entry .content', { hasText: 'no-op' })).toHaveCount(5);
+});
+
+test('after Split and Write on each side, the stage has at most 110 words, and a large cluster', async ({
+  page,
+}) => {
+  await openIntro(page);
+  for (const name of ['Skip', 'Split']) await button(page, name).click();
+  await playUntil(page, button(page, 'Write on each side'), 'ArrowRight');
+  await button(page, 'Write on each side').click();
+  await playUntil(page, page.locator('.stage-text button.link'), 'ArrowRight');
+  const words = await wordsOn(page);
+  expect(words).toEqual(expect.arrayContaining(['Explain', 'x=3', 'Timeouts']));
+  expect(words.length, words.join(' ')).toBeLessThanOrEqual(110);
+  const cluster = await page.locator('svg.cluster').boundingBox();
+  expect(cluster?.width).toBeGreaterThanOrEqual(509);
+  expect(cluster?.height).toBeGreaterThanOrEqual(492);
+});
+
+/** The words below the top bar, which ends with *Share*. A number such as 1 400 is one word. */
 async function wordsOn(page: Page): Promise<string[]> {
   const words = (await visibleTexts(page)).flatMap(
     ({ text }) => text.replaceAll('\u202f', '').match(/\S*[\p{L}\d]\S*/gu) ?? [],
   );
-  return words.slice(words.indexOf('Options') + 1);
+  return words.slice(words.indexOf('Share') + 1);
 }
 
 for (const [name, link, labels] of [

@@ -249,3 +249,29 @@ for (const [n, show] of sample(SHOWN, 2).entries())
         }
       }
     });
+
+/** The majority's first election after *Split*, in which S4 and S5 split the vote. */
+const ELECTION_IN_SPLIT =
+  '#raft+1/clients+2/seed+1/0ms+timeout+S3/70ms+C1+put+x=1+via+S3/260ms+partition+S1+S4+S5+C2+.b+S2+S3+C1/420ms+timeout+S4/421ms+timeout+S5/view=stage/flow=0';
+
+for (const size of [
+  { width: 390, height: 844 },
+  { width: 360, height: 740 },
+])
+  test(`at ${size.width}×${size.height}, an election in a split covers no label, also with Compare reads open`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    await page.goto(`./${ELECTION_IN_SPLIT}/at=426ms`);
+    await expect(page.locator('.message .content', { hasText: 'vote?' })).toHaveCount(2); // one for each candidate
+    for (const panel of [null, page.locator('.read-table[aria-busy=false]')]) {
+      if (panel) await page.locator('[data-control=reads]').click();
+      await panel?.waitFor();
+      for (const ms of [423, 428, 434, 440]) {
+        await page.evaluate((at) => document.querySelector('raft-playground')?.seek(at), ms);
+        await rendered(page);
+        await expectClear(page);
+        await expect(page.locator('.term-dot')).toHaveCount(0);
+      }
+    }
+  });

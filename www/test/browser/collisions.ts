@@ -158,9 +158,7 @@ function measure(host: HTMLElement): string[] {
         found.push(`${nameOf(around)} cuts off ${name}`);
       return false;
     }
-    // On the board, Share and More are in the website's bar.
-    const bar = element.closest('.page-tools') && document.querySelector('.site-bar');
-    if (!isWithin(box, (bar ?? host).getBoundingClientRect())) found.push(`${name} leaves the playground`);
+    if (!isWithin(box, host.getBoundingClientRect())) found.push(`${name} leaves the playground`);
     return true;
   };
 

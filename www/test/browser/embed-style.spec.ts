@@ -78,7 +78,7 @@ test('--gap spaces the parts of an embedded stage in each arrangement', async ({
       return Math.max(logs.left - cluster.right, logs.top - cluster.bottom);
     }, gap);
   for (const [arrangement, width, height] of [
-    ['board', 1400, 760],
+    ['wide', 1400, 760],
     ['two-columns', 900, 580],
     ['upright', 390, 700],
     ['sideways', 800, 360],

@@ -185,7 +185,7 @@ test('shortcuts apply to the element with the focus, and a key that presses a bu
   close();
 });
 
-test('the names of the views fit into an embedded element on a phone', async ({ page }) => {
+test('the title row fits into an embedded element on a phone', async ({ page }) => {
   const { empty, close } = await hosts();
   for (const width of [390, 360]) {
     await page.setViewportSize({ width, height: 700 });
@@ -193,7 +193,7 @@ test('the names of the views fit into an embedded element on a phone', async ({ 
     await addElement(page, { id: 'all' });
     await expect(embedded(page, 'all').getByRole('button', { name: 'Details' })).toBeVisible();
     const [room, needed] = await embedded(page, 'all')
-      .locator('.stage-tabs')
+      .locator('.title-row')
       .evaluate((head) => [head.clientWidth, head.scrollWidth]);
     expect(needed, `at ${width}`).toBeLessThanOrEqual(room ?? 0);
   }

@@ -81,10 +81,9 @@ test('an open fold of 300 writes draws only the rows in view', async ({ page }) 
 test.describe('on a phone', () => {
   test.use({ hasTouch: true });
 
-  test('the headings come before the messages, and a finger can leave out a move', async ({ page }) => {
+  test('a finger can leave out an earlier move', async ({ page }) => {
     await openRun(page, `${WRITE}; 300ms isolate S5; 900ms heal`, 1500, 390, 844);
-    await page.getByRole('button', { name: /^Moves/ }).tap();
-    await expect(row(page, /^1. Split off/)).toBeInViewport({ ratio: 0.99 });
+    await button(page, 'Explain').tap();
     for (const name of ['Menu of move 1', 'Leave out']) await button(page, name).tap();
     await expect(row(page, /no effect/)).toBeInViewport({ ratio: 0.99 });
   });
@@ -95,7 +94,7 @@ test.describe('on a phone', () => {
   ] as const)
     test(`at ${width}×${height}, nine servers fit, and a card leaves its row in view`, async ({ page }) => {
       await openRun(page, `servers 9; ${WRITE}`, 300, width, height);
-      await page.getByRole('button', { name: /^Moves/ }).tap();
+      await button(page, 'Explain').tap();
       const mark = flow(page).getByRole('gridcell', { name: 'S9: ok', exact: true }).last();
       await expect(mark).toBeInViewport({ ratio: 0.99 });
       await mark.tap();

@@ -1,7 +1,7 @@
 // A newcomer's way through Crash, Split, Timeouts and Compare reads, on each kind of screen.
 
 import type { Page } from '@playwright/test';
-import { chooseInMenu, expect, mismatchedNames, rendered, server, test } from './page.ts';
+import { chooseInMenu, expect, mismatchedNames, readCell, rendered, server, test } from './page.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const sentence = (page: Page) => page.locator('.stage-text');
@@ -46,10 +46,10 @@ for (const [width, height, tag] of [
     await page.setViewportSize({ width, height });
     await skipOpening(page);
     await button(page, 'Compare reads').click();
-    await button(page, 'Make a read stale').click();
+    await readCell(page, 'Lease', 3).click();
     await stepUntil(page, /but x is already 2/);
-    for (const name of [/^Any server/, /^Through the log/])
-      await expect(button(page, name)).toBeInViewport({ ratio: 0.99 });
+    for (const mode of ['Any server', 'Through the log'])
+      await expect(readCell(page, mode, 3)).toBeInViewport({ ratio: 0.99 });
     await button(page, /^Undo/).click();
     await button(page, 'Compare reads').click();
 
@@ -92,6 +92,7 @@ test('a phone has the tools in one menu, and sideways the editor has its text be
     '5 servers',
     /^Rules/,
     'Options',
+    'Explain',
   ]);
   await button(page, 'Stage options').click();
   await button(page, 'Edit this run').press('Escape');

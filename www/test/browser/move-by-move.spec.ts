@@ -46,11 +46,12 @@ for (const viewport of [LAPTOP, PHONE])
       await page.goto('./');
       await press(button(page, 'Skip'));
       await expect(page.locator('.stage-grid')).toBeVisible();
-      if (!hasTouch) await expect(page.locator('.stage-analysis')).toContainText('S3 can commit writes');
-      // On a phone, the main line of the analysis appears with the switch, and takes its room from the logs.
-      const parts = `.server > .body, .stage-footer, .move-switch${hasTouch ? '' : ', .stage-logs, .stage-analysis, .stage-flow'}`;
+      await expect(button(page, 'Explain')).toBeVisible();
+      // The analysis appears with the switch, and takes its room from the logs.
+      const parts = '.server > .body, .stage-footer, .move-switch';
       const before = await boxes(page, parts);
 
+      if (hasTouch) await press(button(page, 'Stage options'));
       await press(moveSwitch(page));
       await expect(page.locator('.timer-held')).toHaveCount(4);
       await expect(page.locator('.stage-analysis')).toContainText('S3 can commit writes');
@@ -83,10 +84,11 @@ for (const viewport of [LAPTOP, PHONE])
             .nth(move % 4),
         );
       }
-      await expect(button(page, hasTouch ? 'Moves (10)' : 'Menu of move 10')).toBeVisible();
       await expect(page.locator('.server')).toHaveCount(7);
       for (const part of await page.locator('.server, svg.logs, .analysis-line, .move-bar button').all())
         await expect(part).toBeInViewport({ ratio: 0.98 });
+      if (hasTouch) await press(button(page, 'Explain'));
+      await expect(button(page, 'Menu of move 10')).toBeVisible();
     });
   });
 

@@ -291,6 +291,7 @@ freshTest.describe('on a phone', () => {
     await button(page, 'Show how it survives').tap();
     await expect(headline).toHaveText('x=1 is safe.');
     await button(page, 'Continue on the stage').tap();
-    await expect(button(page, /^Moves \([3-9]\)$/)).toBeVisible();
+    await button(page, 'Explain').tap();
+    await expect(page.getByRole('gridcell', { name: /^[3-9]\. / }).first()).toBeVisible();
   });
 });

@@ -24,8 +24,7 @@ export const open = (page: Page, scenario?: string): Promise<void> =>
 export const openText = (page: Page, text: string): Promise<void> =>
   openAt(page, `./#${encodeURIComponent(text)}`);
 
-export const scenarioTitle = (within: Page | Locator): Locator =>
-  within.locator(':is(.scenario-title, .stage-setup) .title');
+export const scenarioTitle = (within: Page | Locator): Locator => within.locator('.scenario-title .title');
 
 export const galleryButton = (page: Page): Locator =>
   page.getByRole('button', { name: 'Scenarios', exact: true });
@@ -82,7 +81,7 @@ export async function chooseTool(page: Page, name: string): Promise<void> {
 /** Opens one of the stage's menus, and chooses an item. */
 export async function chooseInMenu(
   page: Page,
-  menu: 'size' | 'rules' | 'systems' | 'cases',
+  menu: 'size' | 'rules' | 'systems',
   name: string,
 ): Promise<void> {
   await page.locator(`[popovertarget=${menu}-menu]`).click();
@@ -139,7 +138,7 @@ export async function chooseControls(page: Page, group: string): Promise<void> {
 /** Opens the drawer at a tab, also on a phone, and returns it. */
 export async function openDrawer(page: Page, tab: string): Promise<Locator> {
   const drawer = page.getByRole('region', { name: 'Drawer' });
-  const opener = page.locator('.opens-drawer').or(page.locator('.stage-tabs').getByText('Details'));
+  const opener = page.locator('.opens-drawer');
   await expect(opener).toBeVisible();
   await rendered(page);
   if ((await page.locator('.drawer').count()) === 0) await opener.click();
@@ -242,3 +241,7 @@ export async function mismatchedNames(page: Page): Promise<string[]> {
     return violations.flatMap(({ nodes }) => nodes.map(({ html }) => html));
   });
 }
+
+/** A cell of *Compare reads*. Column 0 is *Now*. */
+export const readCell = (page: Page, mode: string, column: number): Locator =>
+  page.locator('.read-table tbody tr', { hasText: mode }).locator('td').nth(column).getByRole('button');

@@ -103,7 +103,7 @@ const PHONES = [
 async function expectOneScreen(page: Page, buttons: string): Promise<void> {
   for (const size of PHONES) {
     await page.setViewportSize(size);
-    await expect(page.locator('.stage-picture.stacked svg.picture')).toHaveCount(2);
+    await expect(page.locator('.grid-upright svg.picture')).toHaveCount(2);
     await rendered(page);
     for (const part of await page.locator(`svg.picture, .task-card, ${buttons}`).all())
       await expect(part).toBeInViewport({ ratio: 0.99 });

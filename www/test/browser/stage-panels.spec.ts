@@ -1,8 +1,16 @@
-// The stage's tabs, and its panels Timeouts and Compare reads.
+// The stage's panels Timeouts and Compare reads.
 
 import type { Page } from '@playwright/test';
-import { accessibilityProblems, chooseInMenu, expect, openShareOptions, server, test } from './page.ts';
-import { smallTexts } from './small-text.ts';
+import {
+  accessibilityProblems,
+  expect,
+  openShareOptions,
+  playUntil,
+  readCell,
+  server,
+  test,
+} from './page.ts';
+import { smallTexts, visibleTextsBelow } from './small-text.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -17,18 +25,19 @@ async function openPanel(page: Page, name: string) {
   return page.getByRole('region', { name });
 }
 
-test('a case of Compare reads is played, shared and left again @main', async ({ page, context }) => {
+test('a cell of Compare reads is played, shared and undone @main', async ({ page, context }) => {
   const panel = await openPanel(page, 'Compare reads');
-  await expect(panel.getByRole('button', { name: / x=10, after \d+ ms / })).toHaveCount(5);
-  await chooseInMenu(page, 'cases', 'Leader cut off');
+  await expect(panel.getByRole('button', { name: /^x=10 \d+ ms$/ })).toHaveCount(5);
+  await expect(panel.getByRole('button', { name: 'stale x=10' })).toHaveCount(6);
+  await button(page, 'Leader replaced').first().click();
   await expect(page.locator('.stage-text')).toContainText(
-    'S1 answers 1, but x is already 2. S1 is cut off and does not know that S4 has replaced it.',
+    /If S3 is cut off while S\d takes over and commits x=11, two modes are stale\./,
   );
   expect([...(await accessibilityProblems(page)), ...(await smallTexts(page))]).toEqual([]);
-  const stale = /^Leader alone .* stale: x=1, after 21 ms S1 does not know that S4 leads$/;
-  await button(page, stale).press('Enter');
-  await expect(button(page, stale)).toHaveAttribute('aria-pressed', 'true');
-  await expect(page).toHaveURL(/C1\+get\+x\+leader-local\+via\+S1\/.*panel=reads\/ask=C1\.S1\.x/);
+  const stale = readCell(page, 'Leader alone', 2);
+  await stale.press('Enter');
+  await expect(stale).toHaveAttribute('aria-pressed', 'true');
+  await expect(page).toHaveURL(/put\+x=11.*get\+x\+leader-local\+via\+S3\/.*panel=reads\/ask=C\d\.S3\.x/);
   await button(page, 'Share').click();
   await openShareOptions(page);
   for (const name of [/^Embed$/, /^Copy iframe/]) await button(page, name).click();
@@ -36,33 +45,30 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await expect(frame).toHaveValue(/controls=explore&amp;theme=light#/);
   const embedded = await context.newPage();
   await embedded.goto(/src="(.*?)"/.exec(await frame.inputValue())?.[1]?.replaceAll('&amp;', '&') ?? '');
-  await expect(button(embedded, stale)).toBeVisible();
+  await expect(readCell(embedded, 'Leader alone', 0)).toHaveText('stale x=10');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0); // its preview has the same panel
-  await chooseInMenu(page, 'cases', 'Back to your run');
-  await expect(panel.getByRole('button', { name: / x=10, after \d+ ms / })).toHaveCount(5);
+  await button(page, /^Undo/).click();
+  await expect(stale).toHaveAttribute('aria-pressed', 'false');
+  await expect(page).not.toHaveURL(/x=11/);
   await button(page, 'Read statistics').click();
   await expect(page.getByText('No client reads in this scenario.')).toBeVisible();
 });
 
-test('one button makes the reads differ, and a stranger who opens the link sees why', async ({
+test('a stranger who opens the link of a played cell sees the stale answer, and why', async ({
   page,
   context,
 }) => {
   await openPanel(page, 'Compare reads');
-  await button(page, 'Make a read stale').press('Enter');
-  await expect(button(page, /^Any server .* stale: x=10/)).toBeFocused();
-  await expect(page).toHaveURL(/put\+x=11.*\/at=[\d.]+ms\/flow=0\/panel=reads\/ask=C1\.S3\.x/);
+  await readCell(page, 'Lease', 3).click();
+  const answer = /S3 answers 10, but x is already 11\./;
+  await playUntil(page, page.locator('.stage-text', { hasText: answer }), 'ArrowRight');
+  await button(page, 'Share').click();
   const stranger = await context.newPage();
-  await stranger.goto(page.url());
-  await expect(stranger.locator('.stage-text')).toContainText(
-    /S3 answers 10, but x is already 11\. S3 is cut off and does not know that S\d has replaced it\./,
-  );
-  await expect(stranger.locator('.server .value')).toHaveCount(5);
-  await expect(stranger.locator('.server .value.old')).toHaveText([/x=10/, /x=10/]);
-  await stranger.close();
-  await button(page, /^Undo/).click();
-  await expect(button(page, 'Make a read stale')).toBeVisible();
+  await stranger.goto(await page.getByRole('textbox', { name: 'Text to copy' }).inputValue());
+  await expect(stranger.locator('.stage-text')).toContainText(answer);
+  await expect(stranger.locator('.server .value.old')).toHaveText([/x=10/]);
+  await expect(readCell(stranger, 'Lease', 0)).toHaveAttribute('title', 'S3’s clock is behind');
 });
 
 test('a drag or a held key is one change of a timeout, and the timeline shows the timers', async ({
@@ -72,7 +78,7 @@ test('a drag or a held key is one change of a timeout, and the timeline shows th
   const undo = button(page, /^Undo/);
   await expect(panel).toBeFocused();
   await expect(page.locator('.run-timeline .time-left.reset')).toHaveCount(4); // one for each follower
-  expect([...(await accessibilityProblems(page)), ...(await smallTexts(page))]).toEqual([]);
+  expect([...(await accessibilityProblems(page)), ...(await visibleTextsBelow(page, 14))]).toEqual([]);
   const {
     x = 0,
     y = 0,
@@ -107,7 +113,7 @@ test.describe('on a phone', () => {
     await expect(range).toContainText(/timeout\s*\d\d?–300 ms/);
     await expect(button(page, /^Undo/)).toBeVisible();
     await button(page, 'Compare reads').tap();
-    await expect(button(page, /^Through the log/)).toBeInViewport({ ratio: 1 });
+    await expect(readCell(page, 'Through the log', 3)).toBeInViewport({ ratio: 1 });
   });
 });
 
@@ -127,15 +133,4 @@ test('the result of a choice of timeouts is never cut off', async ({ page }) => 
     await expect(result).toBeInViewport({ ratio: 0.99 });
     expect(await result.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThanOrEqual(1);
   }
-});
-
-test('the tabs fit their column on a small phone that is held sideways', async ({ page }) => {
-  await page.setViewportSize({ width: 568, height: 320 });
-  await page.goto('./?scenario=five-servers&view=stage');
-  await button(page, /^Split/).click();
-  await expect(button(page, /^Moves \(/)).toBeVisible();
-  const overflow = () => page.locator('.stage-tabs').evaluate((tabs) => tabs.scrollWidth - tabs.clientWidth);
-  await expect.poll(overflow).toBe(0);
-  await page.setViewportSize({ width: 640, height: 400 });
-  await expect.poll(overflow).toBe(0);
 });

@@ -1,7 +1,7 @@
 // What a visitor can find out with a few clicks on their new cluster, without leaving the stage.
 
 import type { Page } from '@playwright/test';
-import { accessibilityProblems, expect, openShareOptions, test } from './page.ts';
+import { accessibilityProblems, expect, openShareOptions, readCell, test } from './page.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const move = (page: Page, name: RegExp) => page.getByRole('gridcell', { name });
@@ -23,28 +23,27 @@ for (const viewport of [
     test.beforeEach(({ page }) => page.setViewportSize(viewport));
 
     test('PreVote keeps a returning follower from deposing the leader', async ({ page }) => {
-      await visit(page, /^S1, /, 'Split off', 1500, 'Heal', 3000, /^Rules/);
+      const menu = viewport.width < 700 ? 'Stage options' : /^Rules/;
+      await visit(page, /^S1, /, 'Split off', 1500, 'Heal', 3000, menu);
       await expect(page.getByRole('group', { name: /^Rules/ })).toBeInViewport({ ratio: 1 });
-      expect(
-        await accessibilityProblems(page, viewport.width < 1200 ? '.title-row' : '.stage-setup'),
-      ).toEqual([]);
-      await page.keyboard.press('ArrowDown');
-      await expect(page.getByRole('switch', { name: 'PreVote', checked: false })).toBeFocused();
-      await page.keyboard.press('Enter');
+      expect(await accessibilityProblems(page, '.title-row')).toEqual([]);
+      await page.getByRole('switch', { name: 'PreVote', checked: false }).press('Enter');
       await expect(move(page, /stays the leader.*Without PreVote: S3 steps down/)).toBeInViewport();
-      await expect(button(page, /^Rules/)).toBeFocused();
+      await expect(button(page, menu)).toBeFocused();
     });
 
-    test('a lease read answers while ReadIndex waits, and is then made stale', async ({ page }) => {
-      await visit(page, 'Split', 2000, 'Compare reads', 'Replay with leases');
-      await expect(button(page, /^Lease .*x=1.*lease is valid/)).toBeInViewport({ ratio: 0.99 });
-      await expect(button(page, /^ReadIndex .*waits/)).toBeInViewport({ ratio: 0.99 });
-      await button(page, 'Break the lease').click();
-      await expect(button(page, /^Lease .*stale: x=1/)).toBeInViewport({ ratio: 0.99 });
+    test('in a split, the table shows which modes can be stale', async ({ page }) => {
+      await visit(page, 'Split', 2000, 'Compare reads');
+      for (const [mode, text] of [
+        ['Lease', /^stale/],
+        ['Through the log', 'waits'],
+      ] as const) {
+        await expect(readCell(page, mode, 3)).toHaveText(text);
+        await expect(readCell(page, mode, 3)).toBeInViewport({ ratio: 0.99 });
+      }
     });
 
     test('without the split both writes commit, and that run can be embedded', async ({ page }) => {
-      const tab = viewport.width < 1200 ? [/^Moves/] : [];
       await visit(
         page,
         'Split',
@@ -53,7 +52,7 @@ for (const viewport of [
         2500,
         'Heal',
         3500,
-        ...tab,
+        'Explain',
         'Menu of move 1',
         'Leave out',
       );

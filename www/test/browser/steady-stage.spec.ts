@@ -1,4 +1,4 @@
-// No card moves the cluster, and from 1024 px on no panel does. The cluster moves once, when the opening ends.
+// No card moves the cluster, and from 1024 px on neither a panel nor *Explain* does.
 
 import type { Locator, Page } from '@playwright/test';
 import { REFUSED_VOTE } from '../refused-vote.ts';
@@ -33,7 +33,7 @@ async function openEach(page: Page): Promise<void> {
     [page.locator('.message, .arrow-button'), '.inspect-card'],
     [page.locator('.client'), '.messages-panel'],
     [button(page, 'Timeouts'), '.timeouts'],
-    [button(page, 'Compare reads'), '.read-rows'],
+    [button(page, 'Compare reads'), '.read-table'],
   ];
   for (const [opener, opened] of openers) {
     await opener.first().press('Enter');
@@ -41,6 +41,11 @@ async function openEach(page: Page): Promise<void> {
     await expectUnmoved(page, before, opened);
     await page.keyboard.press('Escape');
     await expect(page.locator(opened)).toHaveCount(0);
+  }
+  for (const count of [1, 0]) {
+    await button(page, 'Explain').click();
+    await expect(page.locator('.stage-flow')).toHaveCount(count);
+    await expectUnmoved(page, before, 'Explain');
   }
 }
 
@@ -80,18 +85,16 @@ for (const [n, size] of [
   { width: 1920, height: 1080 },
 ].entries())
   for (const servers of inTurn([5, 9, 3], n))
-    test(`at ${size.width}×${size.height}, a card moves none of ${servers} servers, and leaves the main line in view`, async ({
-      page,
-    }) => {
+    test(`at ${size.width}×${size.height}, a card moves none of ${servers} servers`, async ({ page }) => {
       await page.setViewportSize(size);
       await page.goto(`./#raft+1/servers+${servers}/${WRITE}`);
       await expect(server(page, /^S1, .*leader/)).toBeVisible();
-      const hasTabs = size.width < 1200;
+      const isClosed = size.width < 1200;
       async function expectSteadyCard(open: () => Promise<void>, beside: string): Promise<void> {
         const before = await edges(page);
         expect(before).toHaveLength(servers * 4);
         await open();
-        for (const part of ['.inspect-card', '.analysis-headline', beside])
+        for (const part of ['.inspect-card', beside])
           await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
         await expectUnmoved(page, before, await page.locator('.inspect-title').innerText());
         await page.keyboard.press('Escape');
@@ -101,11 +104,7 @@ for (const [n, size] of [
       await expectSteadyCard(pressing('.server.leader'), '.inspect-actions');
       await expectSteadyCard(pressing('.entry'), '.stage-logs');
       await expectSteadyCard(pressing('.message'), '.stage-logs');
-      if (hasTabs) {
-        const tab = page.getByRole('button', { name: /^Moves/ });
-        expect((await tab.boundingBox())?.height).toBeGreaterThanOrEqual(44);
-        await tab.click();
-      }
+      if (isClosed) await button(page, 'Explain').click();
       await expectSteadyCard(() => page.locator('.flow-cell.of-mark').last().click(), '.stage-flow');
     });
 

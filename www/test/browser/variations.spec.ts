@@ -99,7 +99,7 @@ test.describe('on a phone', () => {
 
   test('taps make a variation, play the rest, and return', async ({ page }) => {
     await page.goto(PREPARED);
-    for (const name of ['Moves (5)', 'Menu of move 2', 'Instead…', /^Crash/, 'Play the rest'])
+    for (const name of ['Explain', 'Menu of move 2', 'Instead…', /^Crash/, 'Play the rest'])
       await button(page, name).tap();
     await cell(page, /^Variation, or: crash S1/).tap();
     await expect(cell(page, /^Variation, or: crash S2 · 3 more moves/)).toBeInViewport();

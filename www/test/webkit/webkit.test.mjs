@@ -57,16 +57,18 @@ describe('WebKitGTK', { skip: BINARY === undefined && 'WebKitGTK is not installe
   );
 
   pageTest(
-    'Compare reads fills its panel, its lists have the page’s style, and its menu opens a case',
+    'the cells of Compare reads fill their rows, its lists have the page’s style, and a cell plays',
     `${STAGE_WITH_LEADER}/panel=reads`,
     async () => {
-      const gap = (await app.box('.read-rows')).bottom - (await app.box('.read-rows > :last-child')).bottom;
-      assert.ok(Math.abs(gap) < 2, `${gap} px are left below the rows`);
+      const [row, cell] = [await app.box('.read-table tbody tr'), await app.box('.read-cell.stale')];
+      assert.ok(
+        Math.abs(row.bottom - cell.bottom) < 2,
+        `the cell ends at ${cell.bottom}, and its row at ${row.bottom}`,
+      );
       const list = await app.find('list', /^Server$/);
       assert.equal(await app.evaluate((select) => getComputedStyle(select).appearance, list), 'none');
-      await app.click('button', /^More cases$/);
-      await app.click('button', /^Leader cut off$/);
-      await app.box('.opens-cases.chosen');
+      await app.click('button', /^stale x=/);
+      await app.box('.read-cell[aria-pressed=true]');
     },
   );
 

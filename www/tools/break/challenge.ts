@@ -110,7 +110,7 @@ class ChallengeStage extends RaftPlayground {
     const written = `${text} ${isDone} ${this.#hints}`;
     if (written === this.#written) return;
     this.#written = written;
-    const notes = { view: 'stage', at: TIME.write(frame.atUs) };
+    const notes = { view: 'stage', at: TIME.write(frame.atUs), flow: '0' };
     this.#fragment = commands > 0 ? immediateLink(await engine(), text, notes) : '';
     const parameters = writeParameters({ challenge: beat, hints: this.#hints || null });
     this.#history.replace(`?break=${rule}${parameters}${this.#fragment && `#${this.#fragment}`}`);

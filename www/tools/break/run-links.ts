@@ -12,7 +12,7 @@ export const editorLinkTo = (engine: LinkEngine, text: string): string =>
 
 export function linksTo(engine: LinkEngine, text: string): RunLinks {
   return {
-    play: `./#${checkedLink(engine, text, { view: 'stage' })}`,
+    play: `./#${checkedLink(engine, text, { view: 'stage', flow: '0' })}`,
     edit: editorLinkTo(engine, text),
   };
 }

@@ -86,7 +86,7 @@ function playableSteps({ text, lines }: Reading): string {
 export function depart(engine: LinkEngine, { text, run, atUs }: PlayOn, entry: EditorEntry): string {
   departures.write(JSON.stringify([{ text, run, entry }, ...remembered()].slice(0, REMEMBERED)));
   const play = hasFork(run) ? '0' : '1'; // with *Move by move* on, the stage waits for the next move
-  return checkedLink(engine, run, { view: 'stage', at: TIME.write(atUs), play });
+  return checkedLink(engine, run, { view: 'stage', at: TIME.write(atUs), play, flow: '0' });
 }
 
 function remembered(): PlayedText[] {

@@ -104,7 +104,7 @@ export class OutcomeBuilder {
     const key = `${index} ${run} ${beginsMs}`;
     const known = this.#links.get(key);
     if (known !== undefined) return known;
-    const scene = { view: 'stage', at: beginsMs > 0 ? `${beginsMs}ms` : undefined };
+    const scene = { view: 'stage', at: beginsMs > 0 ? `${beginsMs}ms` : undefined, flow: '0' };
     const link = `./#${checkedLink(this.#engine, this.#results.scenario(index, run), scene)}`;
     this.#links.set(key, link);
     return link;

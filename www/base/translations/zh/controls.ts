@@ -21,7 +21,6 @@ export const CONTROLS_LABELS = {
   'Loading Move by move…': '正在加载逐步操作…',
   'What you click now is played as soon as it has loaded.': '现在点击的操作会在加载完成后执行。',
   'Why a no-op?': '为什么要空操作？',
-  'Second picture': '第二幅图',
   'Changes apply from now on.': '修改从现在起生效。',
   Choices: '预设',
   'Like etcd, Consul…': '仿照 etcd…',
@@ -182,16 +181,6 @@ export const CONTROLS_LABELS = {
   'The tab had no room for the whole history, so Undo no longer reaches its oldest steps.':
     '标签页存不下全部历史，最早的几步已无法撤销。',
   'No short sequence of moves leads there from this position.': '从当前局面出发，几步之内到不了那个结局。',
-  'There is no lease to break, because no leader gets one in time. Try the default timeouts.':
-    '没有 Leader 能及时拿到租约，也就没有租约可破坏。试试默认的超时设置。',
-  'The lease cannot be broken here: without the leader, the other servers do not elect a new one and commit a write in time.':
-    '这里无法破坏租约：隔离 Leader 后，其余节点来不及选出新 Leader 并提交写入。',
-  'The lease cannot be broken here: it ends before the old leader can answer a read.':
-    '这里无法破坏租约：旧 Leader 还没响应读请求，租约就到期了。',
-  'The lease cannot be broken here: the client still gets a correct answer.':
-    '这里无法破坏租约：客户端读到的仍是正确的值。',
-  'After a split, these servers do not commit a new value in time. Try the default timeouts, or one of the prepared cases.':
-    '分区后，这些节点来不及提交新值。试试默认的超时设置，或选一个现成的案例。',
   'This URL does not contain a scenario: the part after the # must begin with “raft+1”.':
     '这个网址不含场景：# 之后的部分必须以“raft+1”开头。',
   'The moves could not be replayed, so the run is unchanged. #': '这些操作无法重放，运行保持不变。#',
@@ -220,7 +209,6 @@ export const CONTROLS_LABELS = {
   'turning Move by move off': '关闭逐步操作',
   '“Show how it is lost”': '“看丢失过程”',
   '“Show how it survives”': '“看保留过程”',
-  'breaking the lease': '破坏租约',
   'starting over': '重新开始',
   'the last command': '上一条命令',
   'There is no leader now.': '现在没有 Leader。',

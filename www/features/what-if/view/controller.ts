@@ -114,7 +114,10 @@ export class WhatIfController {
     // A fork comes 1 µs after the event at which the sender has stopped, so the panel of that event counts as the fork's.
     if (played && (!hasSteps(played.scenario) || (fork?.isTimed && point.atUs + 1 < fork.atUs))) {
       const mode = modeOf('play', { clientNames: shown.names });
-      return { run: { text: played.text }, scene: { mode, view: 'stage', atUs: point.atUs, playing: false } };
+      return {
+        run: { text: played.text },
+        scene: { mode, view: 'stage', atUs: point.atUs, playing: false, hasFlow: false },
+      };
     }
     if (!isConfined) return null;
     const { run, scene } = figureLinkOf(this.#story);

@@ -42,6 +42,7 @@ export async function stageLink(
     view: 'stage',
     at: TIME.write(atUs),
     play: '0',
+    flow: '0',
     clientnames: scene.names ? NAMES.write(scene.names) : undefined,
     lang: scene.lang ?? undefined,
   });

@@ -13,7 +13,6 @@ import { MoveList } from '../../moves/list/move-list.ts';
 import { nameOfStart } from '../../moves/move-name.ts';
 import { movesOf } from '../../moves/run-moves.ts';
 import { drawerOf } from '../../scene/screen.ts';
-import { hasRoomForFlow } from '../../state/column.ts';
 import { alternativesOf } from '../../state/history/alternatives.ts';
 import type { Variation } from '../../state/history/history.ts';
 import { isSolving } from '../../state/slots.ts';
@@ -23,9 +22,6 @@ import { placeAlternative } from './alternative-cells.ts';
 import { KnownRules } from './known-rules.ts';
 import { BUTTONS_WIDTH, IN_COLUMN } from './move-cells.ts';
 import { type Arrangement, activeMoves, arrange, fitsWithHeadings } from './rows.ts';
-
-/** In a lower tab, as on a phone, the lines of one move would push all other moves out of view. */
-const LOW = 300;
 
 /** On a lower page the rows move closer together, so that those of one move still fit. */
 const TIGHT_BELOW = 700;
@@ -50,7 +46,6 @@ export class ColumnContent {
   #others: readonly Variation[] | null = null;
   /** What `moves` depend on. */
   #listed = '';
-  #isLow = false;
   /** Whether the current move drops, holds or delivers a message. The earlier move that has sent it then stays open. */
   #changesMessage = false;
   /** Whether the messages stay folded until the reader opens them: all while the drawer draws them, or those of the opening. */
@@ -69,7 +64,7 @@ export class ColumnContent {
   /** Returns whether the moves have changed. `isBehind` if the reader has not reached what the visitor has seen. */
   update(props: PageProps, isBehind: boolean): boolean {
     const { viewModel, state } = props;
-    const { size, history } = state;
+    const { history } = state;
     const moveNotes = moveNotesOf(state);
     const { frame, scenario, reachedUs } = viewModel;
     const { journal } = this.reader;
@@ -84,7 +79,6 @@ export class ColumnContent {
     const hasOtherAlternatives = history.present.others !== this.#others;
     if (hasOtherAlternatives)
       [this.#others, this.#alternatives] = [history.present.others, alternativesOf(history.present)];
-    this.#isLow = size.flow.height < LOW && !hasRoomForFlow(state);
     const wasFolded = this.#folded;
     this.#folded = state.written.canonicalAtOpening === FRESH_RUN ? 'start' : null;
     if (drawerOf(state) === 'space-time') this.#folded = 'all';
@@ -150,10 +144,7 @@ export class ColumnContent {
       return { heading, alternatives, rules: () => this.#rulesOf(move), lines: groups[i] ?? [] };
     });
     if (!holdsStill) {
-      const hasRows = this.current > 1 || this.#alternatives.length > 0;
-      const isCrowded = this.#isLow && hasRows && this.#active.length === 1;
-      const folds =
-        (this.isOverview || isCrowded) && !fitsWithHeadings(contents, this.current, view.layout, viewport);
+      const folds = this.isOverview && !fitsWithHeadings(contents, this.current, view.layout, viewport);
       this.#open = this.#changesMessage ? this.#active : [this.current];
       if (folds) this.#open = [];
     }

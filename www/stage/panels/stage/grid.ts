@@ -6,7 +6,7 @@ import { eightColumns } from '../../../diagrams/logs/eight-columns.ts';
 import { type LogsLook, ON_STAGE } from '../../../diagrams/logs/stage-logs.ts';
 import { classes } from '../../../diagrams/selectable.ts';
 import { drawerOf } from '../../scene/screen.ts';
-import { offersFlow } from '../../state/flow.ts';
+import { isTerse, offersFlow } from '../../state/flow.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import { gridClasses } from '../../state/page-shape.ts';
 import { hasTask } from '../../state/slots.ts';
@@ -53,7 +53,7 @@ export function stageGrid(props: PageProps, plan: GridPlan, panel: OpenPanel | n
     <div class="stage-head">${openWithoutRule(props)}${moveByMoveViews(props)?.linkWarnings(props)}</div>
     ${panel ? html`<div class="stage-aside">${panel.content}</div>` : nothing}
     ${card === nothing ? nothing : html`<div class="stage-detail">${card}</div>`}
-    ${view === 'logs' ? logsArea(props, ui, panel, logsLook(props, plan)) : nothing}
+    ${view === 'logs' ? logsArea(props, ui, panel, logsLook(props)) : nothing}
     ${view === 'logs' && detail === null && !hasList ? key : nothing}
     ${analysis ? html`<div class="stage-analysis">${analysisView(props, analysis)}</div>` : nothing}
     ${hasList ? html`<div class="stage-flow">${list(props)}${plan.isCompact ? nothing : key}</div>` : nothing}
@@ -66,8 +66,9 @@ const list = (props: PageProps): unknown =>
     : withPart(DRAWER, ({ eventColumn }) => eventColumn(props));
 
 /** The opening says in a sentence what the logs are. */
-function logsLook({ viewModel, state }: PageProps, { hasColumn }: GridPlan): LogsLook {
+function logsLook({ viewModel, state }: PageProps): LogsLook {
   if (showsOnlyOpening(viewModel, state)) return ON_STAGE;
   if (hasTask(state)) return { ...ON_STAGE, isGuided: true, narrowed: eightColumns };
-  return { ...ON_STAGE, fills: true, narrowed: eightColumns, title: t('Logs'), isGuided: !hasColumn };
+  const look = { ...ON_STAGE, fills: true, narrowed: eightColumns, title: t('Logs') };
+  return isTerse(viewModel, state) ? { ...look, isGuided: true } : look;
 }

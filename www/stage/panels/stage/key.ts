@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../../base/translations/t.ts';
 import { drawerOf } from '../../scene/screen.ts';
+import { isTerse } from '../../state/flow.ts';
 import { isUntouched } from '../../state/opening.ts';
 import type { PageProps } from '../card.ts';
 
@@ -13,6 +14,6 @@ export function stageKey({ viewModel, state }: PageProps): TemplateResult | type
     ${row('C1', t('is a client.'))}
     ${row(t('A ring'), t('is a timer. If it runs out, an election starts.'))}
     ${row(t('A term'), t('is a numbered period with at most one leader.'))}
-    ${row(t('A no-op'), t('is an entry that changes nothing.'))}
+    ${row(isTerse(viewModel, state) ? t('t#', 1) : t('A no-op'), t('is the empty entry that starts a term.'))}
   </dl>`;
 }

@@ -2,6 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../../base/translations/t.ts';
+import { hasMajority, leaderOf } from '../../../run/explain/quorum.ts';
+import { badTiming } from '../../../run/explain/timing.ts';
 import { movesOf } from '../../moves/run-moves.ts';
 import { drawerOf } from '../../scene/screen.ts';
 import { offersAnalysis, showsAnalysis } from '../../state/flow.ts';
@@ -26,7 +28,11 @@ export function leadOn(
   const loss =
     showsAnalysis(viewModel, state) && plan.analysis === null && ANALYSIS.request()?.lossLink(props);
   if (loss) return loss;
-  if (help !== nothing) return help;
+  const { frame } = viewModel;
+  const leader = leaderOf(frame);
+  const isStuck =
+    !leader || !hasMajority(frame, leader.id) || badTiming(frame.settings)?.doLeadersLast === false;
+  if (help !== nothing && isStuck) return help;
   const open = ({ currentTarget }: Event) => {
     focusExplain(currentTarget);
     dispatch({ type: 'flowToggled', isOpen: true });

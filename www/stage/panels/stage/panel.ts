@@ -5,7 +5,7 @@ import { clamp } from '../../../diagrams/geometry.ts';
 import { type RunRows, runRows } from '../../../diagrams/timeline/run-rows.ts';
 import { drawerOf, isFullStage, screenOf } from '../../scene/screen.ts';
 import { stagePanelOf } from '../../state/state.ts';
-import { laneCount, rowsBelow, timelineTextOf } from '../bottom-bar.ts';
+import { laneCount, rowsBelow } from '../bottom-bar.ts';
 import type { PageProps } from '../card.ts';
 import { morePanel } from '../more/frame.ts';
 import { PARTS, withPart } from '../on-demand.ts';
@@ -49,7 +49,7 @@ function timerLanes(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
   const { ui, frame } = viewModel;
   const beside = { ...viewModel, ui: { ...ui, size: { ...ui.size, timeline: ui.size.logs } } };
-  const { fontSize } = timelineRows(state.page, 0, timelineTextOf(state));
+  const { fontSize } = timelineRows(state.page, 0, 'large');
   const rows = lanesWithin(ui.size.logs.height, laneCount(frame), fontSize);
   return html`<div class="timer-lanes" inert>${PARTS.timeline.request()?.runTimeline({ ...props, viewModel: beside }, rows)}</div>`;
 }

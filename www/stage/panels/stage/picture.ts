@@ -10,6 +10,7 @@ import { type LogsLook, ON_STAGE, stageLogs } from '../../../diagrams/logs/stage
 import type { Size, Ui } from '../../../diagrams/types.ts';
 import { clockError } from '../../../run/explain/server-health.ts';
 import { screenOf } from '../../scene/screen.ts';
+import { isTerse } from '../../state/flow.ts';
 import { holdsStill, isSmall, isStacked } from '../../state/page-shape.ts';
 import type { State } from '../../state/state.ts';
 import { latestKeyOf } from '../../state/view-model.ts';
@@ -80,10 +81,11 @@ export function logsArea(
 
 /** How a stage draws its diagrams at these sizes. */
 export function stageUi(
-  { viewModel: { frame, ui }, state }: PageProps,
+  { viewModel, state }: PageProps,
   sizes: Record<keyof Shapes, Size>,
   panel: OpenPanel | null,
 ): Ui {
+  const { frame, ui } = viewModel;
   const { isFreePlay, isFull } = screenOf(state);
   // The steady layout has two lines below a server. A leader's lease and value would leave none for the wrong clock that explains them.
   const needsMoreLines = panel?.isWide && frame.servers.some((server) => clockError(server, frame) !== null);
@@ -95,6 +97,7 @@ export function stageUi(
     isEnlarged: isFull,
     isSteady,
     latestKey,
+    isTerse: isTerse(viewModel, state),
     labelsBroadcastsOnce: isFull && isSmall(state.page),
   };
 }

@@ -141,7 +141,10 @@ function sentence(props: PageProps, said: Sentence, plan: GridPlan | null): Temp
     state.pausedBy === 'inactivity'
       ? t('Paused after two minutes without input.')
       : (presentViews(state)?.endingOfTalk ?? endingOf)(props);
-  if (ending) return stageText({ ...said, aside: null }, html` <b class="last-stop">${ending}</b>`);
+  if (ending) {
+    const lead = plan && PARTS.tools.value?.leadOn(props, plan, nothing);
+    return stageText({ ...said, aside: null }, html` <b class="last-stop">${ending}</b>${lead}`);
+  }
   // Links are of no use to an audience, and the help for an outage would tell what comes next.
   if (isPresenting(state)) return stageText(said);
   // On a phone, a third line would touch the logs.
@@ -160,7 +163,11 @@ function sentence(props: PageProps, said: Sentence, plan: GridPlan | null): Temp
     isIdle || narration?.steps[narration.at]?.kind === 'stalemate' || frame.scenarioEndUs !== null;
   const canBeHelped = !said.isBad || said.kind === 'stalemate';
   const help =
-    isStuck && canBeHelped && !hasSteps(viewModel.scenario) && !playsAnswer(state)
+    isStuck &&
+    canBeHelped &&
+    stagePanelOf(state) !== 'reads' &&
+    !hasSteps(viewModel.scenario) &&
+    !playsAnswer(state)
       ? helpLink(frame, state, dispatch, isIdle || !state.scene.playing)
       : nothing;
   const lead = isIdle && plan ? PARTS.tools.value?.leadOn(props, plan, help) : null;

@@ -11,11 +11,11 @@ const PROJECTOR_WIDTH = 1100;
 
 export const hasRoomForLanes = (page: Size): boolean => holdsStill(page) && page.height >= LANES_FROM;
 
-/** `large` is the size of the controls (stage/style/stage.css), and `medium` that of the column's smaller text. Both grow with the page. */
-export type TimelineText = 'small' | 'medium' | 'large';
+/** `large` is the size of the controls (stage/style/stage.css), which grows with the page. */
+type TimelineText = 'small' | 'large';
 
 export function timelineRows({ width, height }: Size, lanes: number, text: TimelineText): RunRows {
   if (text === 'small' || width < PROJECTOR_WIDTH) return runRows(lanes, width < 640 ? 12 : 13);
   const large = Math.max(16, Math.floor(Math.min(0.0115 * width, 0.0215 * height)));
-  return text === 'large' ? runRows(lanes, large) : runRows(lanes, Math.floor(0.875 * large), 1);
+  return runRows(lanes, large);
 }

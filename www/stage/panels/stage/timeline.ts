@@ -7,6 +7,7 @@ import lanes from '../../../diagrams/style/time-lanes.css?inline';
 import { commandTimes } from '../../../diagrams/timeline/run.ts';
 import type { RunRows } from '../../../diagrams/timeline/run-rows.ts';
 import type { TimerSpan } from '../../../generated/engine.ts';
+import { isTerse } from '../../state/flow.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { followsMove } from '../../state/time-window.ts';
 import { windowChoice } from '../../state/timeline-window.ts';
@@ -33,6 +34,7 @@ export function runTimeline(
     width: ui.size.timeline.width,
     rows,
     isOnStage: ui.isOnStage,
+    isBrief: isTerse(viewModel, state),
     servers: frame.servers.map(({ id }) => id),
     names: ui.names,
     translations: ui.translations,

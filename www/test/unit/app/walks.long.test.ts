@@ -133,7 +133,7 @@ function drawn({ root }: DrawnPage) {
     mainButton: words('.lesson .primary, .ask .primary'),
     tabs: words('[aria-selected=true]'),
     panels: words(
-      '.stage-menu, .analysis-reasons, .inspect-card, .read-rows, .panel:has(.inspect-title), .beside',
+      '.stage-menu, .analysis-reasons, .inspect-card, .read-table, .panel:has(.inspect-title), .beside',
     ),
     // The timeline keeps its window, and shows how far the user has been. A link has neither.
     diagrams: all('[data-picture] > svg:not(.run-timeline), .beside svg, .figure-pictures svg').flatMap(

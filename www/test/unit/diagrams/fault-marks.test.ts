@@ -49,10 +49,9 @@ test('the cross of a lost message stays upright on a diagonal arrow', () => {
   expect(root.querySelector('.is-lost .tip')?.getAttribute('transform')).toContain('rotate(0)');
 });
 
-test('the case Clocks drift shows the slow clock of the leader that answers', async () => {
-  const page = await drawnPage('#raft+1/0ms+timeout+S1/view=stage/at=100ms/panel=reads');
-  page.dispatch({ type: 'readCaseChosen', name: 'Clocks drift' });
-  await vi.waitUntil(() => page.state().fiveReads?.readCase, { timeout: 60_000 });
+test('Compare reads shows the slow clock of the leader that answers', async () => {
+  const page = await drawnPage('?scenario=lease-beyond-drift&view=stage&at=705.9ms&panel=reads');
+  await vi.waitUntil(() => page.state().fiveReads, { timeout: 60_000 });
   await page.settle();
   expect(page.root.querySelector('.server[aria-label^="S1"] .detail')?.textContent).toMatch(/^clock −10/);
 });

@@ -19,7 +19,7 @@ const partsOf = (element: Drawn, look: string): Drawn[] =>
 
 function logsOf(page: ReturnType<typeof stage>): Drawn {
   const { frame, ui } = page.view();
-  const sized = { ...ui, size: { ...ui.size, logs: WIDE_LOGS } };
+  const sized = { ...ui, size: { ...ui.size, logs: { width: 510, height: 236 } } };
   return drawElement(stageLogs(frame, sized, ON_STAGE, () => {}));
 }
 const rowsOf = (page: ReturnType<typeof stage>) => partsOf(logsOf(page), 'log-row');

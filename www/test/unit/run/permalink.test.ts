@@ -211,7 +211,7 @@ test('the address follows the reader’s actions at most once a second, but not 
   expect(address.hash).toBe(before);
   await settle();
   expect(address.hash).toMatch(
-    /^#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/.*\/at=[\d.]+ms\/drawer=none\/zoom=[\d.ms]+$/,
+    /^#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/.*\/at=[\d.]+ms\/flow=0\/drawer=none\/zoom=[\d.ms]+$/,
   );
   dispatch({ type: 'playToggled' });
   dispatch({ type: 'ticked', atUs: 400_000 });

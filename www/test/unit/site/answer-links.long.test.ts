@@ -37,7 +37,7 @@ test('each lesson links to answers by their questions', async () => {
 test('each read mode links to its answer, but only on the website', async () => {
   const page = await drawnPage('?scenario=first-value&view=stage&at=1s');
   await page.click('Compare reads');
-  expect(await slugsIn(page, '.read-rows')).toEqual([
+  expect(await slugsIn(page, '.read-table')).toEqual([
     'stale-read',
     'read-round',
     'lease-drift',

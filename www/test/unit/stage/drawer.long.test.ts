@@ -129,10 +129,10 @@ test('two-phase commit has its events in the column, and on a phone in the drawe
   expect(textOf(await drawnPage(link, PHONE), '.drawer-list')).toContain('Events');
 });
 
-test('on a phone, the drawer is a tab, and gives way to a panel', async () => {
+test('on a phone, the drawer replaces the logs, and gives way to a panel', async () => {
   const page = await drawnPage(`${RUN}/view=stage`, PHONE);
-  expect(page.root.querySelector('.opens-drawer')).toBeNull();
   await page.click('Details');
+  expect(page.root.querySelector('.stage-logs')).toBeNull();
   expect(page.root.querySelector('.drawer svg.space-time')).not.toBeNull();
   await page.click('Timeouts');
   expect(page.root.querySelector('.drawer')).toBeNull();
@@ -141,7 +141,7 @@ test('on a phone, the drawer is a tab, and gives way to a panel', async () => {
     null,
     'This text is running',
   ]);
-  await page.click('Logs');
+  await page.click('Close the drawer');
   expect(page.scene().drawer).toBe('none');
 });
 

@@ -2,7 +2,7 @@
 
 // The opening, the ways on from it, and a presenter's keys.
 
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { parseScenario } from '../../../base/engine/engine.ts';
 import { notesOf } from '../../../diagrams/timeline/faults.ts';
 import { FIRST_PICTURE_US, INVITATION } from '../../../run/explain/opening.ts';
@@ -90,16 +90,18 @@ test('the first crash shows that a committed write survives', () => {
 test('Compare reads has a value to read at once', async () => {
   const page = await opening();
   for (const label of ['Skip', 'Compare reads']) await page.click(label);
-  expect(names(page, '.read-row .result')).toEqual(Array(5).fill(expect.stringMatching(/^x=1, after/)));
+  expect(names(page, 'th + td .read-cell')).toEqual(Array(5).fill(expect.stringMatching(/^x=1 \d+ ms$/)));
 });
 
-test('a link to the empty cluster of earlier releases gains no write, and Compare reads offers one', async () => {
+test('a link to the empty cluster of earlier releases gains no write, and the cases of Compare reads make one', async () => {
   const page = await drawnPage(
     '#raft+1/servers+5/clients+1/seed+1/set+storage+write-first/0ms+timeout+S3/view=stage/at=200ms',
   );
   expect(page.frame().servers.map(({ lastIndex }) => lastIndex)).toEqual([1, 1, 1, 1, 1]);
-  for (const label of ['Compare reads', 'Write x=1 first']) await page.click(label);
-  expect(names(page, '.read-row .result')).toEqual(Array(5).fill(expect.stringMatching(/^x=1, after/)));
+  await page.click('Compare reads');
+  await vi.waitUntil(() => page.state().fiveReads?.cases.frozen, { timeout: 60_000 });
+  await page.settle();
+  expect(names(page, '.read-cell.stale')).toEqual(Array(6).fill('stale x=1'));
 });
 
 test('a load in the fresh run gets clients that try again', () => {

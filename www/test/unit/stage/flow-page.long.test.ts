@@ -248,12 +248,12 @@ test('a card leads to the reply and to the sequence diagram, and a link restores
 test('it is open on a wide page and closed on a phone, unless the link says otherwise', async () => {
   const wide = await opened();
   expect([wide.has('.flow-rows'), wide.has('.stage-logs')]).toEqual([true, true]);
-  await wide.click('Hide the moves');
+  await wide.click('Explain');
   expect((await opened(await wide.share())).has('.stage-flow')).toBe(false);
   const size = { width: 390, height: 844 };
   const phone = await opened(undefined, size);
   expect(phone.has('.stage-flow')).toBe(false);
-  await phone.click('Moves');
+  await phone.click('Explain');
   const copy = await opened(await phone.share(), size);
   expect([copy.has('.flow-rows'), copy.has('.stage-logs')]).toEqual([true, false]);
 });

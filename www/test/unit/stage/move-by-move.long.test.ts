@@ -189,8 +189,8 @@ test('whatever releases the timers asks first, and one undo returns', async () =
   expect(page.state().fiveReads?.rows).toHaveLength(5);
   const text = page.text();
   const timed: AppAction[] = [
-    { type: 'readPlayed', way: 'stale' },
-    { type: 'readsMadeToDiffer' },
+    { type: 'readPlayed', way: 'stale', readCase: null },
+    { type: 'readPlayed', way: 'lease', readCase: 'frozen' },
     given('set heartbeat 20ms'),
     { type: 'commandsWritten', lines: 'crash S2' },
     { type: 'pastChanged', atUs: 100_000, future: commandsOf('crash S2'), returnUs: page.atUs() },
@@ -209,14 +209,18 @@ test('whatever releases the timers asks first, and one undo returns', async () =
   expect([page.state().problem?.type, page.text()]).toEqual(['timeWillRun', text]);
 });
 
-test('Compare reads makes its first write as a move, replays with leases, and asks before it breaks one', async () => {
+test('Compare reads asks before it plays a case', async () => {
   const page = await usedPage('#raft+1/servers+5/leader+S1/start/move-by-move/view=stage');
   const fork = () => page.drawn.effects.run.scenario.fork;
-  for (const name of ['Compare reads', /^Write x=1/, 'Replay with leases', 'Break the lease', 'Cancel'])
-    await page.click(name);
-  expect(fork()?.moves).toHaveLength(1);
-  for (const name of ['Break the lease', 'Let time run']) await page.click(name);
+  await page.click('Compare reads');
+  for (const answer of ['Cancel', 'Let time run']) {
+    expect(fork()).not.toBeNull();
+    page.drawn.dispatch({ type: 'readPlayed', way: 'lease', readCase: 'frozen' });
+    await page.drawn.settle();
+    await page.click(answer);
+  }
   expect([fork(), page.drawn.notice()]).toEqual([null, null]);
+  expect(page.scenario()).toMatch(/freeze S1.*get x lease via S1/s);
 });
 
 test('a timed command before the first typed move keeps the list', async () => {

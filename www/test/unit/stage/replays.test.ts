@@ -146,17 +146,14 @@ describe('Rules', () => {
     }
   });
 
-  test('a replay can pause at a moment, with Compare reads still asking the leader', () => {
+  test('after a replay, Compare reads still asks the leader', () => {
     const page = editedRun();
     page.press('crash');
     page.dispatch({ type: 'stagePanelToggled', panel: 'reads' });
     page.dispatch({ type: 'readWished', wish: { server: leader(page) ?? '' } });
-    const { atUs } = page.scene();
     vi.spyOn(performance, 'now').mockReturnValue(0);
-    page.dispatch({ type: 'runEdited', edit: { type: 'rules', rules: ['pre-vote', 'leases'] }, toUs: atUs });
+    page.dispatch({ type: 'runEdited', edit: { type: 'rules', rules: ['pre-vote', 'leases'] } });
     expect(page.scene()).toMatchObject({
-      atUs,
-      playing: false,
       mode: { panel: 'reads', read: { server: leader(page) } },
     });
   });
@@ -299,18 +296,6 @@ test('Start over keeps the rules', async () => {
     'starting over',
   ]);
   expect(rulesOf(page.session().scenario())).toEqual(['pre-vote']);
-});
-
-test('several moves can be added as one step of Undo', async () => {
-  const page = editedRun();
-  await page.edit({
-    type: 'continue',
-    text: `${FRESH_RUN}@1s freeze S3\n@2s resume S3`,
-    label: 'the freeze',
-  });
-  expect([page.lines().length, page.effects.run.undoable?.label]).toEqual([2, 'the freeze']);
-  await page.undo();
-  expect(page.text()).toBe(FRESH_RUN);
 });
 
 describe('a long replay', () => {

@@ -235,7 +235,7 @@ test('a link to a solved lesson has the same title on the workbench', async () =
 
 test('a link omits a played read once the playhead is before it', async () => {
   const sender = await drawnPage(`${RUN}/view=stage/at=500ms/panel=reads`);
-  sender.dispatch({ type: 'readPlayed', way: 'log' });
+  sender.dispatch({ type: 'readPlayed', way: 'log', readCase: null });
   await sender.click('Read statistics');
   await sender.press('Home');
   expect((await drawnPage(await sender.url())).refusals).toEqual([]);

@@ -1,21 +1,18 @@
 // @vitest-environment happy-dom
 // The stage's toolbar, *Start over*, and the lease experiments of Compare reads, by clicks.
 
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { REPLAYS } from '../../../app/effects.ts';
 import { OPENING } from '../../../run/scenario/catalog.ts';
 import { MOVE_BY_MOVE } from '../../../stage/controller/move-guard.ts';
 import { PRESETS } from '../../../stage/state/presets.ts';
-import { drawnPage, loadPage } from '../../drawn-page.ts';
-import { sample } from '../../sample.ts';
+import { type DrawnPage, drawnPage, loadPage } from '../../drawn-page.ts';
 import { usedPage } from '../../used-page.ts';
 
 beforeAll(() => Promise.all([loadPage(), REPLAYS.load(), MOVE_BY_MOVE.load(), PRESETS.load()]));
 
-const BOARD_TOOLS = '.stage-setup > * > button';
 const TOOL_ROW = '.scenario-title > button, .title-row > button';
 const AS_IN_PAPER = 'The rules are as in the paper.';
-const LEASE_ANSWERS = /still answers a lease read, while ReadIndex waits.*paused at the moment/;
 
 async function newCluster() {
   const page = await usedPage(`?scenario=${OPENING}&view=stage`);
@@ -23,18 +20,18 @@ async function newCluster() {
   return page;
 }
 
-test('the board has seven tools, and names the rules that are on', async () => {
+test('the title row has eight tools, and names the rules that are on', async () => {
   const page = await newCluster();
-  expect(page.texts(BOARD_TOOLS)).toEqual([
-    'Present',
-    'Share',
-    'Options',
-    'Move by move',
+  expect(page.texts(TOOL_ROW)).toEqual([
     'Scenarios',
     '5 servers',
     'Rules',
+    'Move by move',
+    'Present',
+    'Share',
+    'Options',
+    'Explain',
   ]);
-  expect(page.texts(TOOL_ROW)).toEqual([]);
   expect(page.texts('#rules-menu > p').join()).toContain(AS_IN_PAPER);
   for (const rule of ['Leases', 'PreVote', 'CheckQuorum', 'Leases']) await page.click(rule);
   expect(page.names(/^Rules/)).toEqual(['Rules: PreVote, CheckQuorum']);
@@ -100,47 +97,28 @@ test('a card freezes its server, and Start over takes that back', async () => {
   expect(page.scenario()).toBe(start);
 });
 
-test.each(
-  sample(
-    [
-      [37, 2000],
-      [0, 10],
-      [1013, 400],
-      [5049, 9000],
-    ],
-    2,
-  ),
-)(
-  'after a split at +%i ms and %i ms more, a lease answers and is broken, with one Undo each',
-  async (beforeMs, afterMs) => {
-    const page = await newCluster();
-    await page.wait(beforeMs);
-    await page.click('Split');
-    await page.wait(afterMs);
-    await page.click('Compare reads');
-    const withoutLeases = page.scenario();
-    await page.click('Replay with leases');
-    expect(page.texts('.stage-text').join()).toMatch(LEASE_ANSWERS);
-    const withLeases = page.scenario();
-    await page.click('Break the lease');
-    expect(page.texts('.read-row.stale .way-name')).toContain('Lease');
-    for (const earlier of [withLeases, withoutLeases]) {
-      await page.click(/^Undo/);
-      expect(page.scenario()).toBe(earlier);
-    }
-  },
-);
+/** Plays a cell of the column *Now*. */
+async function playRow(page: DrawnPage, mode: string): Promise<void> {
+  const row = [...page.root.querySelectorAll('.read-table tbody tr')].find((one) =>
+    one.textContent.includes(mode),
+  );
+  row?.querySelector<HTMLElement>('.read-cell')?.click();
+  await page.settle();
+}
+
+const reasonsOf = ({ root }: DrawnPage) =>
+  [...root.querySelectorAll('.read-table th + td .read-cell')].map((cell) => cell.getAttribute('title'));
 
 /** Compare reads in the scenario of a stale read, while C1 waits for the answer that will be stale. */
 const DURING_STALE_READ = '?scenario=leader-local-read&view=stage&at=1600ms&panel=reads';
 
-test('Compare reads names a new client only once it is in the picture', async () => {
+test('Compare reads calls a client new until the run has it', async () => {
   const page = await drawnPage(DURING_STALE_READ);
   const panelText = () => page.root.querySelector('.five-reads')?.textContent;
   expect(page.state().fiveReads?.question.client).toBe('C3');
   expect(page.root.textContent).not.toContain('C3');
   expect(panelText()).toMatch(/A .*new client asks/);
-  await page.click('ReadIndex');
+  await playRow(page, 'ReadIndex');
   expect(page.root.querySelector('svg.cluster')?.textContent).toContain('C3');
   expect(panelText()).toMatch(/Client .*C3 asks/);
   expect(page.root.querySelector('.lane-names')?.textContent).toContain('C3');
@@ -148,9 +126,7 @@ test('Compare reads names a new client only once it is in the picture', async ()
 
 test('the reasons of Compare reads describe a new client', async () => {
   const page = await drawnPage('#raft+1/clients+0/1s+crash+S1..S5/view=stage/at=2000ms/panel=reads');
-  expect(page.root.querySelector('.read-row .reason')?.textContent).toBe(
-    'the new client reaches no running server',
-  );
+  expect(reasonsOf(page)[0]).toBe('the new client reaches no running server');
   expect(page.root.textContent).not.toContain('C1');
 });
 
@@ -158,18 +134,18 @@ test.each([
   ['ReadIndex', /^Another read used the mode “Leader alone”: S1 answers 1, but x is already 2/],
   ['Through the log', /^Another read used the mode “Leader alone”: S1 answers 1/],
   ['Leader alone', /^S1 answers 1, but x is already 2/],
-])('below the played row %s, a stale answer of another mode names that mode', async (row, sentence) => {
+])('beside the played cell of %s, a stale answer of another mode names that mode', async (row, sentence) => {
   const page = await drawnPage(DURING_STALE_READ);
-  await page.click(row);
+  await playRow(page, row);
   page.dispatch({ type: 'scrubbed', atUs: 1_621_200 });
   await page.settle();
   expect(page.root.querySelector('.stage-text.bad')?.textContent).toMatch(sentence);
 });
 
-test('below a played row, a correct answer of another mode names that mode too', async () => {
+test('beside a played cell, a correct answer of another mode names that mode too', async () => {
   const script = '0ms+timeout+S1/100ms+C1+put+x=1+via+S1/400ms+C1+get+x+stale+via+S2';
   const page = await drawnPage(`#raft+1/${script}/view=stage/at=410ms/panel=reads`);
-  await page.click('ReadIndex');
+  await playRow(page, 'ReadIndex');
   const said = [];
   for (let step = 0; step < 6; step++) {
     await page.press('PageDown');
@@ -180,37 +156,22 @@ test('below a played row, a correct answer of another mode names that mode too',
   expect(said).toContainEqual(expect.stringMatching(/^C2 reads x and gets 1/));
 });
 
-test('if leases were on before the split, Compare reads rewinds to it, past later writes', async () => {
-  const page = await newCluster();
-  for (const name of ['Leases', 'CheckQuorum', 'Split', /^Write/]) {
-    await page.click(name);
-    await page.wait(1000);
-  }
-  const text = page.scenario();
-  await page.click('Compare reads');
-  await page.click('Rewind to the lease');
-  expect(page.texts('.stage-text').join()).toMatch(LEASE_ANSWERS);
-  expect(page.scenario()).toBe(text);
+test('a case that cannot be played says why', async () => {
+  const page = await usedPage('#raft+1/servers+2/500ms+C1+put+x=1/view=stage/at=1s/panel=reads');
+  await vi.waitUntil(() => page.drawn.state().fiveReads?.cases.frozen);
+  await page.drawn.settle();
+  expect(page.texts('.read-table .obstacle')).toEqual(Array(3).fill('This needs three to nine voters.'));
+  expect(page.texts('.read-cell')).toHaveLength(5);
 });
 
-test('a lease that cannot be broken leaves the run as it was, and the stage says why', async () => {
-  const page = await usedPage(
-    '#raft+1/servers+2/set+stickiness+on/500ms+C1+put+x=1/view=stage/at=1s/panel=reads',
-  );
-  const text = page.scenario();
-  await page.click('Break the lease');
-  expect(page.texts('[role=alert]').join()).toContain('do not elect a new one');
-  expect(page.scenario()).toBe(text);
-});
-
-test('a leader that waits for its followers is not said to ask nobody', async () => {
+test('a leader that waits for its followers has a lane for them', async () => {
   const script =
     'set+client-retry+never/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/300ms+isolate+S1/310ms+C1+put+x=2+via+S1';
   const page = await usedPage(`#raft+1/${script}/view=stage/at=900ms/panel=reads`);
   page.drawn.dispatch({ type: 'readWished', wish: { client: 'C2', server: 'S1', key: 'x' } });
   await page.drawn.settle();
-  expect(page.texts('.read-row .reason').at(-1)).toBe('S1 reaches nobody');
-  expect(page.texts('.course')).toEqual(['S1 asks nobody', 'S1 asks nobody', '', '', '']);
+  expect(reasonsOf(page.drawn).at(-1)).toBe('S1 reaches nobody');
+  expect(page.texts('.lane-names > :first-child').map(Boolean)).toEqual([false, false, true, true, true]);
 });
 
 test('a link that opens in Present keeps the name of the current variation', async () => {

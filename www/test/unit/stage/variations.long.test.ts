@@ -149,7 +149,8 @@ describe('a variation', () => {
 
     const reading = await HistoryTab.open(linkOf(PREPARED, '/at=500ms/panel=reads'));
     await vi.waitUntil(() => reading.shown.state().fiveReads);
-    for (const way of ['lease', 'read-index'] as const) await reading.act({ type: 'readPlayed', way });
+    for (const way of ['lease', 'read-index'] as const)
+      await reading.act({ type: 'readPlayed', way, readCase: null });
     expect([reading.history.present.others, reading.history.undo.length]).toEqual([[], 1]);
     // A visitor who goes on from the preview still has the prepared moves.
     await reading.give('crash S5');

@@ -1,14 +1,20 @@
-// The panel Compare reads: its prepared cases, its answers in any state of the cluster, and the rows that the reader plays.
+// The panel Compare reads: its answers in any state of the cluster, and the cells that the reader plays.
 
+import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import type { AppAction } from '../../../../app/state.ts';
+import { CASE_NAMES } from '../../../../features/reads/cases.ts';
 import { askFiveWays } from '../../../../features/reads/five-ways.ts';
 import { shownRead } from '../../../../features/reads/sequences.ts';
+import { columnOf } from '../../../../features/reads/shown-reads.ts';
 import type { FiveReads } from '../../../../features/reads/state.ts';
+import { tableSentence } from '../../../../features/reads/table-words.ts';
+import { withAside } from '../../../../run/explain/caption.ts';
 import { answerText, isProven, verdictOf } from '../../../../run/explain/five-reads.ts';
 import { reasonText } from '../../../../run/explain/read-reasons.ts';
 import { WAYS } from '../../../../run/explain/ways-to-read.ts';
-import { ENGINE, startEngine } from '../../../engine.ts';
+import { FRESH_RUN, FRESH_RUN_US } from '../../../../run/scenario/fresh-run.ts';
+import { commandsOf, ENGINE, startEngine } from '../../../engine.ts';
 import { scenarioTexts } from '../../../scenarios.ts';
 import { unrenderedPage } from '../../../unrendered-page.ts';
 
@@ -20,7 +26,7 @@ const SPLIT = `raft 1\nclients 2\n@100ms timeout S1\n@400ms C1 put x=1\n@600ms p
 @1200ms C2 put x=2\n@1300ms C1 put x=3 via S1\n`;
 
 /** The results of the panel, once they fulfil a condition. */
-const shown = ({ state }: Page, is: (reads: FiveReads) => boolean = () => true): Promise<FiveReads> =>
+const shown = ({ state }: Page, is: (reads: FiveReads) => boolean = isComplete): Promise<FiveReads> =>
   vi.waitUntil(
     () => {
       const reads = state().fiveReads;
@@ -42,11 +48,13 @@ async function opened(text: string, atUs: number): Promise<Page> {
   return page;
 }
 
-function asked(text: string, atUs: number) {
+function asked(text: string, atUs: number, wish = {}) {
   const session = ENGINE.open(text);
   session.seek(atUs);
-  return askFiveWays(session, {});
+  return askFiveWays(session, wish);
 }
+
+const isComplete = ({ cases }: FiveReads): boolean => cases.frozen !== undefined;
 
 const verdicts = ({ rows }: Pick<FiveReads, 'rows'>): string =>
   rows.map(({ read }) => verdictOf(read)).join(' ');
@@ -65,14 +73,15 @@ const words = ({
   comparison.aside ?? '',
 ];
 
-test('each prepared case makes one more way fail, and the reader can return to their own run', async () => {
-  const page = await opened(SPLIT, 1_500_000);
-  const own = await shown(page);
-  const table: Record<string, readonly string[]> = {};
-  for (const { name } of READ_CASES) {
-    page.dispatch({ type: 'readCaseChosen', name });
-    table[name] = words(await shown(page, ({ readCase }) => readCase === name));
-  }
+test('in four built-in scenarios, one more way fails each time', () => {
+  const at = (name: string, atUs: number, client: string, server: string) =>
+    words(asked(readFileSync(`scenarios/${name}.raft`, 'utf8'), atUs, { client, server, key: 'x' }));
+  const table = {
+    'All is well': at('leader-local-read', 550_000, 'C1', 'S1'),
+    'A follower lags': at('stale-read', 799_000, 'C2', 'S3'),
+    'Leader cut off': at('leader-local-read', 1_599_000, 'C1', 'S1'),
+    'Clocks drift': at('lease-beyond-drift', 705_900, 'C1', 'S1'),
+  };
   expect(table).toMatchInlineSnapshot(`
     {
       "A follower lags": [
@@ -113,10 +122,6 @@ test('each prepared case makes one more way fail, and the reader can return to t
       ],
     }
   `);
-  page.dispatch({ type: 'readPlayed', way: 'lease' });
-  page.dispatch({ type: 'readCaseChosen', name: null });
-  expect(await shown(page, ({ readCase }) => readCase === null)).toEqual(own);
-  expect(page.effects.run.undoable).toBeNull();
 });
 
 test('a busy client gets a new one at its side, which asks the leader that was replaced', () => {
@@ -240,43 +245,44 @@ test('a leader that is cut off has no lease any more', () => {
   expect(reasons[WAYS.indexOf('lease')]).toBe('lease expired: S1 reaches only S2');
 });
 
+test('the sentence names the safe modes, or tells the chosen case', async () => {
+  const reads = await shown(await opened(FRESH_RUN, FRESH_RUN_US));
+  expect([null, ...CASE_NAMES].map((name) => withAside(tableSentence(reads, name)))).toMatchInlineSnapshot();
+});
+
 test.each([
   ['in a healthy cluster', 500_000],
-  ['just after a split', 600_001],
-  ['in a split in which nobody has written', 1_190_000],
-])('one button makes the ways differ %s, and one undo takes it back', async (_, atUs) => {
+  ['in a split', 1_500_000],
+])('each cell of a case plays to its result %s, and one undo returns to the table', async (_, atUs) => {
   const page = await opened(SPLIT, atUs);
   const [before, text] = [await shown(page), page.text()];
-  expect(before.rows.some((row) => isProven(row, before.rows))).toBe(false);
-  page.dispatch({ type: 'readsMadeToDiffer' });
-  const after = await shown(page, ({ canDiffer }) => !canDiffer);
-  expect(verdicts(after)).toBe('stale stale unanswered unanswered unanswered');
-  expect(after.comparison.text).toBe('S1 answers 1, but x is already 2.');
+  for (const readCase of CASE_NAMES)
+    for (const { way, read } of columnOf(before, readCase)?.rows ?? []) {
+      page.dispatch({ type: 'readPlayed', way, readCase });
+      expect(page.scene().atUs).toBeLessThan(atUs + 10);
+      page.dispatch({ type: 'scrubbed', atUs: read.endedUs });
+      const played = page.session().lanes(read.endedUs, read.endedUs).ops.at(-1);
+      expect(played, page.text()).toMatchObject({
+        invokedUs: read.beganUs,
+        outcome: read.outcome?.type.toLowerCase() ?? 'waiting',
+        stale: read.missed !== null,
+      });
+      expect(await shown(page)).toMatchObject({ played: { way, readCase }, cases: before.cases });
+    }
+  expect(page.text()).toMatch(/freeze S\d.*resume S\d/s);
   page.dispatch({ type: 'undoRequested' });
-  expect(await shown(page, ({ canDiffer }) => canDiffer)).toEqual(before);
-  expect(page.text()).toBe(text);
+  expect(await shown(page, ({ played }) => played === null)).toEqual(before);
+  expect([page.text(), page.scene().atUs, page.scene().playing]).toEqual([text, atUs, false]);
 });
 
-test('without data, one button writes a value, and one undo takes it back', async () => {
-  const page = await opened('raft 1', 1_000_000);
-  const [before, text] = [await shown(page), page.text()];
-  expect([before.firstWrite, before.comparison.text]).toEqual(['x=1', 'There is no x to read yet.']);
-  page.dispatch({ type: 'firstWriteRequested' });
-  const after = await shown(page, ({ firstWrite }) => firstWrite === undefined);
-  expect(after.comparison.text).toBe('All five modes answer 1.');
-  page.dispatch({ type: 'undoRequested' });
-  expect(page.text()).toBe(text);
-});
-
-test('if the other side elects nobody, the button says so and changes nothing', async () => {
-  const page = await opened('raft 1\nset election-timeout 200ms\nset latency 10ms', 100_000);
-  const text = page.text();
-  page.dispatch({ type: 'readsMadeToDiffer' });
-  expect([page.refusals, page.text()]).toEqual([
-    [expect.stringContaining('do not commit a new value')],
-    text,
-  ]);
-  expect(asked('raft 1\nservers 2', 1_000_000).canDiffer).toBe(false);
+test('a cell that is chosen while time runs is played from the present moment', async () => {
+  const page = await opened(FRESH_RUN, FRESH_RUN_US);
+  page.dispatch({ type: 'commandGiven', commands: commandsOf('C1 put x=7 via S3'), plays: true });
+  page.dispatch({ type: 'ticked', atUs: 320_000 });
+  page.dispatch({ type: 'readWished', wish: {} });
+  await shown(page, ({ atUs }) => atUs > FRESH_RUN_US + 1);
+  page.dispatch({ type: 'readPlayed', way: 'stale', readCase: 'follower' });
+  expect(page.text()).toMatch(/put x=7.*put x=8/s);
 });
 
 const FRESH = 'fresh fresh fresh fresh fresh';
@@ -339,10 +345,10 @@ test('the rows stay while one is played, the next one replaces it, and one undo 
   const page = await opened(SPLIT, 1_500_000);
   const [{ rows }, text] = [await shown(page), page.text()];
   for (const way of WAYS) {
-    page.dispatch({ type: 'readPlayed', way });
+    page.dispatch({ type: 'readPlayed', way, readCase: null });
     page.dispatch({ type: 'scrubbed', atUs: 1_700_000 });
     await Promise.resolve();
-    expect(await shown(page)).toMatchObject({ played: way, rows });
+    expect(await shown(page)).toMatchObject({ played: { way }, rows });
     expect(page.text().match(/ get x/g)).toHaveLength(1);
   }
   page.dispatch({ type: 'undoRequested' });
@@ -356,11 +362,12 @@ test('a link restores the panel with its question and its answers, wherever its 
   author.dispatch({ type: 'readWished', wish: { client: 'C1', server: 'S4', key: 'a.b' } });
   const reads = await shown(author, ({ question }) => question.key === 'a.b');
   const link = await author.url();
-  expect(link).toContain('/view=stage/at=1290ms/panel=reads/ask=C1.S4.a.b');
+  expect(link).toContain('/view=stage/at=1290ms/');
+  expect(link).toContain('/panel=reads/ask=C1.S4.a.b');
   const reader = unrenderedPage();
   await reader.open(link);
   expect(reader.scene().playing).toBe(false);
-  expect(await shown(reader, ({ atUs }) => atUs > 0)).toEqual(reads);
+  expect(await shown(reader, ({ atUs }) => atUs > 0)).toMatchObject({ ...reads, cases: {} });
   await reader.open('raft+1/view=stage/panel=reads/ask=C77.S0.x;crash');
   expect((await shown(reader, ({ atUs }) => atUs === 0)).question).toEqual({
     client: 'C1',
@@ -369,16 +376,20 @@ test('a link restores the panel with its question and its answers, wherever its 
   });
 });
 
-test('the link of a read that the button made stale names the client on the cut-off side', async () => {
-  const text = 'raft 1;clients 2;@100ms timeout S1;@400ms C1 put x=1;@600ms partition S1 S2 C2 | S3 S4 S5 C1';
-  const author = await opened(text, 1_190_000);
-  author.dispatch({ type: 'readsMadeToDiffer' });
-  const reads = await shown(author, ({ canDiffer }) => !canDiffer);
-  expect(reads.question.client).toBe('C2');
-  expect(verdicts(reads)).toBe('stale stale unanswered unanswered unanswered');
+test('a link has the chosen case, or the read that a case has played', async () => {
+  const author = await opened(FRESH_RUN, FRESH_RUN_US);
+  author.dispatch({ type: 'readCaseChosen', readCase: 'follower' });
   const reader = unrenderedPage();
   await reader.open(await author.url());
-  expect(words(await shown(reader, ({ atUs }) => atUs > 0))).toEqual(words(reads));
+  expect(reader.scene().mode).toMatchObject({ panel: 'reads', readCase: 'follower' });
+
+  const column = columnOf(await shown(author), 'follower');
+  author.dispatch({ type: 'readPlayed', way: 'stale', readCase: 'follower' });
+  author.dispatch({ type: 'scrubbed', atUs: column?.rows[0]?.read.endedUs ?? 0 });
+  await reader.open(await author.url());
+  const reads = await shown(reader, ({ played }) => played !== null);
+  expect(reads).toMatchObject({ played: { way: 'stale', readCase: null }, question: column?.question });
+  expect(reads.rows.map(({ read }) => read.outcome)).toEqual(column?.rows.map(({ read }) => read.outcome));
 });
 
 test.each([
@@ -386,12 +397,14 @@ test.each([
   ['at the end of a scenario', 1_000_000],
 ])('while a row is played, each row shows its messages %s', async (_, atUs) => {
   const page = await opened('raft 1\n@0ms timeout S1\n@400ms C1 put x=1\n@1s end', atUs);
-  page.dispatch({ type: 'readPlayed', way: 'read-index' });
+  page.dispatch({ type: 'readPlayed', way: 'read-index', readCase: null });
   await shown(page, ({ played }) => played !== null);
-  for (const way of WAYS) {
-    page.dispatch({ type: 'sceneChanged', changes: { messagesOf: way } });
-    expect(shownRead(page.session(), page.state()), way).not.toBeNull();
-  }
+  for (const readCase of [null, ...CASE_NAMES])
+    for (const way of WAYS) {
+      page.dispatch({ type: 'readCaseChosen', readCase });
+      page.dispatch({ type: 'sceneChanged', changes: { messagesOf: way } });
+      expect(shownRead(page.session(), page.state()), `${readCase} ${way}`).not.toBeNull();
+    }
 });
 
 test('during a write, different answers are explained, and so is the late start of the lease read', () => {
@@ -417,6 +430,6 @@ test('a stale answer is compared with the leader’s value, also before that wri
 test('a row plays although the user has paused the run', async () => {
   const page = await opened(SPLIT, 1_500_000);
   while (page.state().pausedBy !== 'user') page.dispatch({ type: 'playToggled' });
-  page.dispatch({ type: 'readPlayed', way: 'log' });
+  page.dispatch({ type: 'readPlayed', way: 'log', readCase: null });
   expect(page.scene().playing).toBe(true);
 });

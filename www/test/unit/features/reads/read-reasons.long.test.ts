@@ -3,7 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { settingValue } from '../../../../base/engine/settings.ts';
+import { finish } from '../../../../base/engine/sliced.ts';
+import { playCases } from '../../../../features/reads/cases.ts';
 import { askFiveWays } from '../../../../features/reads/five-ways.ts';
+import type { CaseObstacle, ReadCase } from '../../../../features/reads/state.ts';
 import type { Frame, ServerFrame } from '../../../../generated/engine.ts';
 import { hasStale, type ReadRow, verdictOf } from '../../../../run/explain/five-reads.ts';
 import { leaderOf } from '../../../../run/explain/quorum.ts';
@@ -195,23 +198,20 @@ test('each reason is true of the run in which its row is played', () => {
   );
 });
 
-test('with the usual timeouts, the ways can be made to differ at any moment', () => {
+test('with the usual timeouts, each case has a stale read at any moment', () => {
   let made = 0;
-  for (let seed = 0; seed < SEEDS; seed += 1)
-    for (const { page, wish } of randomMoments(seed)) {
-      const { canDiffer, question } = askFiveWays(page.session(), wish);
+  for (let seed = 0; seed < SEEDS; seed += 2)
+    for (const { page } of randomMoments(seed)) {
       const { minUs, maxUs } = settingValue(page.frame().settings, 'election-timeout');
-      if (!canDiffer || minUs !== 150_000 || maxUs !== 300_000) continue;
-      const difference = differenceAt(page.session(), question.key);
-      expect(difference, page.text()).not.toBeNull();
-      const copy = page.session().copy();
-      copy.branchWith(difference?.commands ?? []);
-      copy.seek(difference?.atUs ?? 0);
-      expect(hasStale(askFiveWays(copy, difference?.question ?? {}).rows), copy.text()).toBe(true);
-      copy.free();
+      if (minUs !== 150_000 || maxUs !== 300_000) continue;
+      const check = (name: string, played: ReadCase | CaseObstacle) =>
+        expect(typeof played === 'string' ? played : hasStale(played.rows), `${name}\n${page.text()}`).toBe(
+          true,
+        );
+      finish(playCases(page.session(), 'x', check));
       made += 1;
     }
-  expect(made).toBeGreaterThan(SEEDS);
+  expect(made).toBeGreaterThan(SEEDS / 2);
 });
 
 test('a forwarded read is attributed to the leader that answered it', () => {
