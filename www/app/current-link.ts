@@ -72,21 +72,18 @@ export function currentLink(
 
   return () => {
     const scenario = parseScenario(text);
-    const stated = withoutDefaults(
-      { ...scene, mode: ofMode.mode ?? scene.mode },
-      {
-        // A link without a time opens at the step `start` or after its last typed move, so time 0 must be stated then.
-        ...(scene.atUs === 0 &&
-          !scene.clip && { atUs: isMoveByMove(scenario) ? scenario.endUs : startUsOf(scenario) }),
-        playing: playsByDefault(scene),
-        ...(!isFigure(scene) && { lang: scene.lang }), // the language is the visitor's
-        window:
-          drawsTime && !scene.clip
-            ? (recentWindow(state) ?? followPlayhead(INITIAL_SCENE.window, scene.atUs, false))
-            : scene.window,
-        ...ofMode.implied,
-      },
-    );
+    const stated = withoutDefaults(scene, {
+      // A link without a time opens at the step `start` or after its last typed move, so time 0 must be stated then.
+      ...(scene.atUs === 0 &&
+        !scene.clip && { atUs: isMoveByMove(scenario) ? scenario.endUs : startUsOf(scenario) }),
+      playing: playsByDefault(scene),
+      ...(!isFigure(scene) && { lang: scene.lang }), // the language is the visitor's
+      window:
+        drawsTime && !scene.clip
+          ? (recentWindow(state) ?? followPlayhead(INITIAL_SCENE.window, scene.atUs, false))
+          : scene.window,
+      ...ofMode.implied,
+    });
     // Without a window, the recipient's diagram follows the move.
     const { window: _, ...withoutWindow } = stated;
     const hasOwnWindow = !followsMove(state) && followsMove({ ...state, hasOwnWindow: false });

@@ -88,9 +88,9 @@ export interface RaftPlaygroundAttributes {
   since?: string;
   /** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
   select?: string;
-  /** Opens or closes the message flow on the full stage. By default it is open from a width of 1,200 px. A figure uses `show: flow`. */
+  /** Opens or closes the column of *Explain* on the full stage, with the analysis and the message flow. *Share* always writes it. Without it, the column is open from a width of 1,200 px. A figure uses `show: flow`. */
   flow?: boolean | '';
-  /** The analysis on the full stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
+  /** The analysis in that column. `auto` (the default) shows its most important line, `all` opens the column with all four, and `none` leaves it out. */
   analysis?: 'auto' | 'all' | 'none';
   /** The open tab of the drawer below the full stage. With `view=workbench`, the default is `space-time`. */
   drawer?: 'none' | 'timers' | 'space-time' | 'events' | 'logs' | 'reads' | 'checks' | 'script';
@@ -202,6 +202,8 @@ export interface RaftPlaygroundAttributes {
   panel?: 'timeouts' | 'reads' | 'more';
   /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
   read?: string;
+  /** The column of *Compare reads* whose messages are shown: `follower`, `replaced` or `frozen`. The default is the present moment. */
+  'read-case'?: 'follower' | 'replaced' | 'frozen';
   /** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
   question?: string;
   /** Names for the clients on the stage, such as `C1=Ann`. Unlike `names`, it does not make a figure. */
@@ -258,7 +260,9 @@ export interface RaftPlaygroundAttributes {
   versusname?: string;
   /** The read mode that the user chose to play in *Compare reads*. */
   way?: 'log' | 'read-index' | 'lease' | 'leader-local' | 'stale';
-  /** The time at which the read of `way`, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
+  /** The column in which `way` is played, as in `read-case`. */
+  waycase?: 'follower' | 'replaced' | 'frozen';
+  /** The time at which the read of `way` with the moves of its case, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
   began?: string;
   /** The lesson's run with the user's solutions, as its difference from the scenario. */
   solution?: string;

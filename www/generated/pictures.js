@@ -1700,7 +1700,7 @@ var pictures = (function(exports) {
 			...options
 		};
 	}
-	var PANES, VIEWS$1, DRAWERS, WAYS$1, OPERATION, PUZZLE_TEXT, WORKBENCH, EMBED, FIELDS;
+	var PANES, VIEWS$1, DRAWERS, WAYS$1, READ_CASES, OPERATION, PUZZLE_TEXT, WORKBENCH, EMBED, FIELDS;
 	var init_fields = __esmMin((() => {
 		init_line();
 		init_control_groups();
@@ -1737,6 +1737,11 @@ var pictures = (function(exports) {
 			"lease",
 			"leader-local",
 			"stale"
+		];
+		READ_CASES = [
+			"follower",
+			"replaced",
+			"frozen"
 		];
 		OPERATION = {
 			expected: "an event number or a read mode",
@@ -1807,9 +1812,9 @@ var pictures = (function(exports) {
 				sinceUs: optional("since", TIME),
 				/** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
 				selection: optional("select", SELECTION),
-				/** Opens or closes the message flow on the full stage. By default it is open from a width of 1,200 px. A figure uses `show: flow`. */
+				/** Opens or closes the column of *Explain* on the full stage, with the analysis and the message flow. *Share* always writes it. Without it, the column is open from a width of 1,200 px. A figure uses `show: flow`. */
 				hasFlow: optional("flow", FLAG),
-				/** The analysis on the full stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
+				/** The analysis in that column. `auto` (the default) shows its most important line, `all` opens the column with all four, and `none` leaves it out. */
 				analysis: field("analysis", oneOf([
 					"auto",
 					"all",
@@ -1980,6 +1985,8 @@ isOn: optional("figure", FLAG) },
 				])),
 				/** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
 				read: field("read", READ, {}, { inFragment: "ask" }),
+				/** The column of *Compare reads* whose messages are shown: `follower`, `replaced` or `frozen`. The default is the present moment. */
+				readCase: optional("read-case", oneOf(READ_CASES), { inFragment: "readcase" }),
 				/** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
 				question: optional("question", TEXT),
 				/** Names for the clients on the stage, such as `C1=Ann`. Unlike `names`, it does not make a figure. */
@@ -2058,7 +2065,9 @@ isOn: optional("figure", FLAG) },
 				otherBranchName: optional("versusname", TEXT),
 				/** The read mode that the user chose to play in *Compare reads*. */
 				playedWay: optional("way", oneOf(WAYS$1)),
-				/** The time at which the read of `way`, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
+				/** The column in which `way` is played, as in `read-case`. */
+				playedCase: optional("waycase", oneOf(READ_CASES)),
+				/** The time at which the read of `way` with the moves of its case, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
 				beganUs: optional("began", TIME),
 				/** The lesson's run with the user's solutions, as its difference from the scenario. */
 				solution: optional("solution", TEXT),
@@ -8575,6 +8584,8 @@ isOn: optional("figure", FLAG) },
 	function entry$1(cell, s, view) {
 		const { ui, dispatch, settledIndex = 0 } = view;
 		const grid = sizedFor(cell.index, view.grid);
+		const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
+		const isNoOp = cell.kind === "noop";
 		const hasOnlyTerms = view.hasOnlyTerms || grid.onlyTerms?.has(cell.index) || ui.isOnStage && isInitialEntry(cell);
 		const { index, term, text } = cell;
 		const storage = storageOf(index, s);
@@ -8583,10 +8594,14 @@ isOn: optional("figure", FLAG) },
 		const isTabStop = isSelectedRow(s, ui);
 		const isChosen = isTabStop && ui.selection?.type === "entry" && ui.selection.index === index;
 		const isWrong = ui.highlight.entries.has(`${s.id} ${index}`);
-		const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);
-		const hasTerm = hasOnlyTerms || !s.twoPhase && !isHidden(ui, "term-numbers");
+		const repeatsTerm = ui.isTerse && isInView(index - 1, grid) && s.log.some((one) => one.index === index - 1 && one.term === term);
+		const startsTerm = ui.isTerse && isNoOp && emphasis !== "marked";
+		const hasTerm = hasOnlyTerms || !s.twoPhase && !isHidden(ui, "term-numbers") && !repeatsTerm && !startsTerm;
 		const isSettled = isCommitted && index <= settledIndex && emphasis !== "marked" && !isWrong;
+		const isBlank = isNoOp && !isNamed("no-ops", ui.spotlight);
 		const state = [
+			isBlank,
+			startsTerm,
 			isSettled,
 			storage,
 			isCommitted,
@@ -8611,7 +8626,8 @@ isOn: optional("figure", FLAG) },
 			...state
 		], () => {
 			const isRound = cell.kind === "configuration";
-			const texts = entryTexts(cell, ui);
+			let texts = isBlank ? [""] : entryTexts(cell, ui);
+			if (startsTerm) texts = [labelOf$1(ui, "t#", term)];
 			const content = `${isRound ? "voters " : ""}${text}`;
 			const withTerm = ui.isEnlarged ? t$3("#, term #: #", index, term, content) : t$3("#: #, term #", index, content, term);
 			const facts = [s.twoPhase ? `${index}: ${content}` : withTerm];
@@ -9447,15 +9463,16 @@ isOn: optional("figure", FLAG) },
 		});
 		const arrangement = `${look.isGrouped ? arrangementOf$1(zonesOf(whole)) : ""} ${rows.map(({ above, below }) => above + below)}`;
 		const used = news || look.isGuided && !layout.hasIndexes ? clamp$1(lastIndex + 1 - grid.from, 1, grid.count) : grid.count;
+		const hasHeader = !ui.isTerse || grid.from > 1 || ui.spotlight?.hasIndexes || ui.selection !== null;
 		const backdrop = look.backdrop?.(grid, rows.map((row) => ({
 			server: row.server,
 			y: topOf(row)
 		})));
 		const content = b`<g transform=${translate(plan)}>
-      ${backdrop}${scroll?.slider ?? A$1}${indexHeader({
+      ${backdrop}${scroll?.slider ?? A$1}${hasHeader ? indexHeader({
 			...grid,
 			count: used
-		}, 7)}${news?.removedHeading(grid, right, 7)}
+		}, 7) : A$1}${news?.removedHeading(grid, right, 7)}
       ${look.title && grid.from === 1 ? label(look.title, {
 			x: 0,
 			y: 7
@@ -9506,11 +9523,15 @@ isOn: optional("figure", FLAG) },
 			news?.entries ?? entries ?? ENTRIES,
 			look.aside ?? {}
 		], frame, ui);
-		if (frame.protocol === "raft" && !look.hasOnlyTerms) items.push(termItem(ui, look));
+		if (frame.protocol === "raft" && !look.hasOnlyTerms && !ui.isTerse) items.push(termItem(ui, look));
 		items.push(...legendItems(others, frame, ui));
+		const worded = ui.isTerse ? items.map((item) => ({
+			...item,
+			texts: item.texts.slice(-1)
+		})) : items;
 		return {
 			layers: [...others, ...progress],
-			items,
+			items: worded,
 			hasIndexes
 		};
 	}
@@ -10994,7 +11015,8 @@ isOn: optional("figure", FLAG) },
 				fractions.join(", ")
 			],
 			verdicts: isEnough ? [labelOf$1(ui, yes), "✓"] : [labelOf$1(ui, no), "✗"],
-			isMinority: !isEnough
+			isMinority: !isEnough,
+			...ui.isTerse && long === count && shared.length === 0 && frame.groups !== null && { hidesCount: true }
 		};
 	}
 	/** The census of each ground that is land. `whole` has every server, also those that are drawn as one. */
@@ -11022,8 +11044,9 @@ isOn: optional("figure", FLAG) },
 		}));
 	}
 	/** The lines of a heading, as detailed as its size allows. */
-	function headingLines({ counts, verdicts }, { width, height }) {
+	function headingLines({ counts, verdicts, hidesCount }, { width, height }) {
 		const fitting = (texts) => fitted(texts, width + 4, 11, true);
+		if (hidesCount) return [fitting(verdicts)];
 		if (height >= 26) return [fitting(counts), fitting(verdicts)];
 		if (counts[0] === "") return [];
 		return [fitting([...verdicts.flatMap((verdict) => counts.map((count) => `${count}${verdict.length > 1 ? " · " : " "}${verdict}`.trim())), verdicts.at(-1) ?? ""])];
@@ -11732,6 +11755,13 @@ isOn: optional("figure", FLAG) },
 		}
 		return [...drawn.values()];
 	}
+	/** Of the copies that a server sends at once, only the last to arrive keeps its label, so that the label does not jump to another. */
+	function oncePerBroadcast(speaking, ui) {
+		const isOutlasted = ({ message, words }) => speaking.some(({ message: other, words: same }) => {
+			return same === words && other.from === message.from && other.sentUs === message.sentUs && other.heldUs === null && (other.arrivesUs - message.arrivesUs || other.id - message.id) > 0;
+		});
+		return speaking.filter((one) => one.message.heldUs !== null || isSelected(one.message, ui) || !isOutlasted(one));
+	}
 	/** On the stage, messages say what they contain. Those choose their places first, and one that finds none becomes a shape. */
 	function placeMessages(scene, lettering, atUs) {
 		const { frame, layout, ui } = scene;
@@ -11750,6 +11780,7 @@ isOn: optional("figure", FLAG) },
 		});
 		const worded = /* @__PURE__ */ new Map();
 		let speaking = ui.isOnStage ? flying.filter(({ words }) => words !== "") : [];
+		if (ui.labelsBroadcastsOnce) speaking = oncePerBroadcast(speaking, ui);
 		if (isCrowded$1(speaking.length, scene)) speaking = speaking.filter(({ message, isWaiting }) => isWaiting || message.heldUs !== null || isSelected(message, ui));
 		for (const { message, path, progress, words: content } of speaking.slice(0, MOST_WORDED)) {
 			const isExplained = ui.appearance && message.heldUs !== null;
@@ -14336,6 +14367,7 @@ ${[...lines, ...below].join("\n")}
 			},
 			{
 				atUs: 36e4,
+				names: ["no-ops"],
 				...narrated(phraseOf("Each row is a server’s log of changes"), phraseOf("A # changes nothing", phraseOf("#|noop", verbatim("no-op")))),
 				claims: [VALUES$1]
 			},
@@ -14797,6 +14829,10 @@ ${[...lines, ...below].join("\n")}
 				],
 				words: /\b(no-?op|logs?|entry|entries)\b|日志|条目|空操作/i
 			},
+			indexes: {
+				types: ["indexes"],
+				words: /\b(entry|entries|index) \d|Index\b|条目 ?\d/i
+			},
 			clients: {
 				types: ["client"],
 				words: /\bC\d+\b|client|客户端/i
@@ -14847,6 +14883,10 @@ ${[...lines, ...below].join("\n")}
 				text,
 				phrases
 			}) && { hasHeartbeats: true },
+			...isAbout("indexes", {
+				text,
+				phrases
+			}) && { hasIndexes: true },
 			...value && { key: value.key },
 			...places.length > 0 && { entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)) }
 		};
@@ -15206,11 +15246,31 @@ ${[...lines, ...below].join("\n")}
 		const hasEnd = ({ up, log, lastIndex }) => up && log.at(-1)?.index === lastIndex;
 		return servers.every(hasEnd) && new Set(servers.map(cells)).size === 1;
 	}
+	/** The outcome of a run whose last command, at `commandedUs`, was a write that is now committed. `null` for any other run. */
+	function writeOutcome(frame, commandedUs) {
+		const [leader, rival] = leadersOf$1(frame);
+		if (!leader || rival || !isAboutSides(frame) || problemOf(frame) !== null) return null;
+		const entry = leader.log.at(-1);
+		if (entry?.kind !== "command" || entry.index !== leader.lastIndex || entry.index > leader.commitIndex) return null;
+		if (!frame.clients.some(({ last }) => last?.outcome === "ok" && last.invokedUs >= commandedUs && operationLabel(last.operation) === entry.text)) return null;
+		const { phrases, claims, repeatsAnalysis } = outcome$1(frame);
+		return {
+			...narrated(phraseOf("# is committed", entryName(entry.text)), ...phrases?.asides ?? []),
+			repeatsAnalysis,
+			claims: [{
+				type: "entry",
+				names: [leader.id],
+				index: entry.index,
+				is: "committed"
+			}, ...claims]
+		};
+	}
 	var idsOf, isAboutSides, problemOf, ableLeader, areDown, stillLeading;
 	var init_outcome = __esmMin((() => {
 		init_caption();
 		init_claims();
 		init_format();
+		init_operation();
 		init_phrases();
 		init_quorum();
 		init_summary();
@@ -16305,12 +16365,14 @@ ${[...lines, ...below].join("\n")}
 				const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
 				const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
 				const steps = this.#steps.map((step, i) => i === at ? asOfNow(step, frame, teller) : step);
-				const failover = options.tellsFailover && steps[at]?.kind === "outcome" && teller.failoverIn(frame, session);
-				if (failover && steps[at]) steps[at] = {
-					...steps[at],
-					repeatsAnalysis: false,
-					...failover
-				};
+				if (options.tellsWrite && steps[at]?.kind === "outcome") {
+					const ofWrite = teller.failoverIn(frame, session) ?? writeOutcome(frame, teller.commandedUs);
+					if (ofWrite) steps[at] = {
+						...steps[at],
+						repeatsAnalysis: false,
+						...ofWrite
+					};
+				}
 				if (omitsClients && steps[at]) steps[at] = {
 					...steps[at],
 					unnamed: ["clients"]
@@ -24884,13 +24946,18 @@ ${[...lines, ...below].join("\n")}
 	/** A narrower election would look like a flaw at the edge of the next band. */
 	var LEAST_ELECTION = 3;
 	/** One lane for all servers, as in Figure 5 of the paper. */
-	function drawLeaders(sheet, row, data, withTerms) {
+	function drawLeaders(sheet, row, data, labels) {
 		const stretches = data.terms.map((span) => {
 			const look = span.leader !== null ? "leader" : span.term > 0 ? "candidate" : "empty";
+			if (labels === "names" && look !== "empty") return {
+				...span,
+				look,
+				texts: [span.leader === null ? labelOf$1(sheet.ui, "election") : nameOf$1(sheet.ui, span.leader)]
+			};
 			return {
 				...span,
 				look,
-				texts: termTexts(sheet.ui, span, lackOfTerm(span, data), withTerms)
+				texts: termTexts(sheet.ui, span, lackOfTerm(span, data), labels === "terms")
 			};
 		});
 		const isVisible = (one) => one.look !== "candidate" || sheet.box(one, row).width >= LEAST_ELECTION;
@@ -25039,17 +25106,17 @@ ${[...lines, ...below].join("\n")}
 		sheet.label([labelOf$1(sheet.ui, "many outages")], [spot], row, STYLE);
 	}
 	/** A length alone means nothing to a newcomer. */
-	function withNamedOutage([sentence, length], { ui }) {
+	function withNamedOutage([sentence, length], { ui }, isBrief) {
 		if (!sentence || !length) return [];
-		return [
+		const short = [translated(ui, "outage"), length];
+		return isBrief ? short : [
 			sentence,
 			filledIn(translated(ui, "# outage"), length),
-			translated(ui, "outage"),
-			length
+			...short
 		];
 	}
 	/** Tints the gaps in the lane of the leaders. A length that does not fit into its gap is on a tab below it. */
-	function drawGaps(sheet, lane, below, data) {
+	function drawGaps(sheet, lane, below, data, isBrief = false) {
 		const placed = placeOutages(sheet, lane, data);
 		if (below) nameCrowd(sheet, below, placed);
 		for (const { box, within, texts } of placed) {
@@ -25063,7 +25130,7 @@ ${[...lines, ...below].join("\n")}
 				x: box.x + 3,
 				side: "start"
 			}]];
-			if (sheet.label(sheet.ui.appearance ? texts : withNamedOutage(texts, sheet), spots.map((spot) => ({
+			if (sheet.label(sheet.ui.appearance ? texts : withNamedOutage(texts, sheet, isBrief), spots.map((spot) => ({
 				...spot,
 				within: inside
 			})), lane, STYLE)) continue;
@@ -25594,7 +25661,7 @@ ${[...lines, ...below].join("\n")}
 	var MOST_NOTES$1 = 4;
 	function drawRun(layout, moment, ui = {}) {
 		const { axis, fontSize, lanes, body, notes } = layout;
-		const { atUs, reachedUs } = moment;
+		const { atUs, reachedUs, isBrief = false } = moment;
 		const data = moment.data && withoutFirstElection(moment.data);
 		const sheet = new Sheet(ui, axis.main, fontSize);
 		const x = Math.round(xOnAxis(axis, atUs));
@@ -25608,9 +25675,9 @@ ${[...lines, ...below].join("\n")}
 			if (faults.length <= MOST_NOTES$1) drawNoteTexts(sheet, faults, notes);
 			if (data.timers.some((timer) => sheet.shows(timer))) drawTimerKey(sheet, notes, fontSize);
 		} else if (data) {
-			drawLeaders(sheet, body, data, true);
+			drawLeaders(sheet, body, data, isBrief ? "names" : "terms");
 			drawStaleLeaders(sheet, body, data);
-			drawGaps(sheet, body, null, data);
+			drawGaps(sheet, body, null, data, isBrief);
 		}
 		const [from, to] = [sheet.x(atUs), sheet.x(reachedUs)];
 		const bottom = body.y + body.height;
@@ -31094,7 +31161,7 @@ ${[...lines, ...below].join("\n")}
 	// www/base/translations/language.ts
 	var isChinese = (lang) => /^zh([-_](CN|SG|Hans([-_]\w+)?))?(\.UTF-?8)?$/i.test(lang);
 	// www/features/reads/compare.css?inline
-	var compare_default$1 = ".read-row, .compared {\n  --verdict: var(--ink);\n}\n\n:is(.read-row, .compared).proven {\n  --verdict: var(--good);\n}\n\n:is(.read-row, .compared).stale {\n  --verdict: var(--bad);\n}\n\n.compared .rule {\n  stroke: var(--line);\n}\n\n.compare .strong {\n  font-weight: 600;\n}\n\n.compare .detail {\n  fill: var(--ink-soft);\n}\n\n.compare .at-end {\n  text-anchor: end;\n}\n\n.compare .result {\n  fill: var(--verdict);\n}\n\n.read-course path {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n}\n\n.read-course > svg path {\n  vector-effect: non-scaling-stroke;\n}\n\n.read-course .lanes {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\n.read-course :is(.lost, .loss) {\n  stroke: var(--cut);\n}\n\n.read-course .loss {\n  stroke-width: 2.2px;\n}\n\n.read-course .waits {\n  stroke: var(--accent);\n  stroke-width: 2.5px;\n  stroke-dasharray: 1 7;\n}\n\n.read-course :is(.answer, .end) {\n  stroke: var(--verdict);\n  stroke-width: 2.2px;\n}\n\n.read-course .end {\n  stroke-width: 9px;\n}\n";
+	var compare_default$1 = ".read-messages, .compared {\n  --verdict: var(--ink);\n}\n\n.compared.proven {\n  --verdict: var(--good);\n}\n\n:is(.read-messages, .compared).stale {\n  --verdict: var(--bad);\n}\n\n.compared .rule {\n  stroke: var(--line);\n}\n\n.compare .strong {\n  font-weight: 600;\n}\n\n.compare .detail {\n  fill: var(--ink-soft);\n}\n\n.compare .at-end {\n  text-anchor: end;\n}\n\n.compare .result {\n  fill: var(--verdict);\n}\n\n.read-course path {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n}\n\n.read-course > svg path {\n  vector-effect: non-scaling-stroke;\n}\n\n.read-course .lanes {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\n.read-course :is(.lost, .loss) {\n  stroke: var(--cut);\n}\n\n.read-course .loss {\n  stroke-width: 2.2px;\n}\n\n.read-course .waits {\n  stroke: var(--accent);\n  stroke-width: 2.5px;\n  stroke-dasharray: 1 7;\n}\n\n.read-course :is(.answer, .end) {\n  stroke: var(--verdict);\n  stroke-width: 2.2px;\n}\n\n.read-course .end {\n  stroke-width: 9px;\n}\n";
 	// www/run/explain/read-reasons.ts
 	init_settings$1();
 	init_t();
@@ -31318,9 +31385,13 @@ ${[...lines, ...below].join("\n")}
 		if (read.beganUs === null) return text("not asked");
 		if (read.outcome?.type === "Failed") return text("refused");
 		if (verdictOf$1(read) === "unanswered") return text(way === "read-index" || way === "log" ? "waits, never stale" : "waits");
+		return text("#, after #", readValue(read, key, text), roughly(tookUs(read)));
+	}
+	/** The value that a read has returned, such as `x=1`. */
+	function readValue(read, key, text) {
 		const value = valueIn(read);
 		const state = value === null ? text("no #", key) : text("#=#", key, value);
-		return text("#, after #", state.length <= LONGEST_STATE ? state : shortened$1(value ?? text("no value"), LONGEST_STATE), roughly(tookUs(read)));
+		return state.length <= LONGEST_STATE ? state : shortened$1(value ?? text("no value"), LONGEST_STATE);
 	}
 	/** The different answers that are not stale. There are several only while the key is being written. */
 	var freshValues = (rows) => [...new Set(having("fresh", rows).map(({ read }) => valueIn(read)))];
@@ -31653,12 +31724,9 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/features/reads/five-ways.ts
 	init_engine$1();
-	init_engine();
 	init_format();
 	init_quorum();
 	init_ways_to_read();
-	/** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
-	var suitsASplit = (frame) => currentConfiguration(frame).voters.length >= 3 && frame.servers.length <= 9;
 	/** The five answers to a question at the playhead. The session does not change. */
 	function askFiveWays(session, wish) {
 		const frame = stateWithMessages(session);
@@ -31668,7 +31736,9 @@ ${[...lines, ...below].join("\n")}
 			seq: frame.seq,
 			question,
 			clients: askers(frame),
-			keys: keysOf(frame)
+			keys: keysOf(frame),
+			moves: [],
+			hasNewClient: isNewClient(frame, question.client)
 		};
 		const none = (text) => ({
 			...asked,
@@ -31677,22 +31747,19 @@ ${[...lines, ...below].join("\n")}
 				text,
 				aside: null
 			},
-			hasStale: false,
-			canDiffer: false
+			hasStale: false
 		});
 		const why = whyNoWays(session.scenario()) ?? frame.limit;
 		if (why !== null) return none(why);
 		try {
 			const rows = inCopy(session, (moment) => WAYS.map((way) => ask(moment, frame, question, way)));
-			const canDiffer = !hasStale(rows) && suitsASplit(frame);
 			const newest = newestValue(session, frame, question.key);
 			const comparison = comparisonOf(rows, wordedQuestion(frame, question), newest);
 			return {
 				...asked,
 				rows,
 				comparison,
-				hasStale: hasStale(rows),
-				canDiffer
+				hasStale: hasStale(rows)
 			};
 		} catch (thrown) {
 			if (!isRefusal$1(thrown)) throw thrown;
@@ -39132,7 +39199,7 @@ ${[...lines, ...below].join("\n")}
 			height: height - cluster.y
 		});
 		if (layout.terms) drawTerms$1(sheet, layout.terms, data);
-		if (leaders) drawLeaders(sheet, leaders, data, layout.terms === null);
+		if (leaders) drawLeaders(sheet, leaders, data, layout.terms === null ? "terms" : "roles");
 		if (notesRow && hasLayer(choice, "leases")) drawHandovers(sheet, notesRow, cluster, data);
 		for (const { members: row, ids } of layout.servers) if (row) drawMembers(sheet, row, members.filter(({ server }) => ids.includes(server)));
 		drawServers(sheet, choice, layout.servers, data);
@@ -39723,7 +39790,7 @@ ${[...lines, ...below].join("\n")}
 	// www/features/reads/reads.css?inline
 	var reads_default = ".reads-card {\n  position: relative;\n  container-type: size;\n}\n\n.ways {\n  min-height: 0;\n  font-size: var(--size-small);\n  flex: 1 1 0;\n  grid-template-columns: auto repeat(4, auto) auto minmax(72px, 1fr);\n  grid-auto-rows: max-content;\n  align-content: start;\n  gap: 0 8px;\n  padding: 2px 14px 8px;\n  display: grid;\n}\n\n.ways > [role=\"row\"] {\n  grid-column: 1 / -1;\n  grid-template-columns: subgrid;\n  align-items: center;\n  min-height: 22px;\n  display: grid;\n}\n\n.ways > .way + .way {\n  border-top: 1px solid var(--line);\n}\n\n.ways > .current [role=\"rowheader\"] {\n  font-weight: 650;\n}\n\n.ways [role=\"rowheader\"] button {\n  text-decoration: none;\n}\n\n.ways [role=\"rowheader\"] button:hover {\n  text-decoration: underline;\n}\n\n.ways [role=\"rowheader\"] {\n  white-space: nowrap;\n}\n\n.ways [role=\"columnheader\"] {\n  color: var(--ink-faint);\n}\n\n.ways :is([role=\"columnheader\"]:nth-child(n+2), [role=\"cell\"]):not(.verdict, .took, .listed > div) {\n  text-align: right;\n}\n\n.ways .verdict {\n  white-space: nowrap;\n}\n\n.ways :is(.verdict, .link).good {\n  color: var(--good);\n}\n\n.ways :is(.verdict, .link).bad {\n  color: var(--bad);\n}\n\n.took {\n  cursor: crosshair;\n  min-height: var(--hill, 18px);\n  align-self: stretch;\n  position: relative;\n}\n\n.hills {\n  width: 100%;\n  height: var(--hill, 18px);\n  position: absolute;\n  inset: auto 0 0;\n}\n\n.hills path {\n  fill: none;\n  vector-effect: non-scaling-stroke;\n}\n\n.hills .base {\n  stroke: var(--line);\n}\n\n.hills .hill {\n  fill: color-mix(in srgb, var(--accent) 45%, var(--card));\n}\n\n.hills .p50 {\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.hills .p99 {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n}\n\n.hills .point {\n  stroke: var(--accent);\n}\n\n.within {\n  background: var(--card);\n  border-radius: 3px;\n  padding: 0 2px;\n  position: absolute;\n  inset: 2px 2px auto auto;\n}\n\n.within.left {\n  inset: 2px auto auto 2px;\n}\n\n.scale {\n  outline-offset: -2px;\n  border-radius: 3px;\n  position: absolute;\n  inset: 0;\n}\n\n.scale > span {\n  top: 50%;\n  left: calc(var(--x) * 1%);\n  transform: translate(calc(var(--x) * -1%), -50%);\n  white-space: nowrap;\n  position: absolute;\n}\n\n.listed > div {\n  grid-column: 1 / -1;\n  margin-bottom: 4px;\n}\n\n.stale-read[aria-pressed=\"true\"] {\n  background: var(--bad-soft);\n}\n\n.pad.none {\n  flex-direction: column;\n  align-items: flex-start;\n  gap: 10px;\n  display: flex;\n}\n\n.reads-card > progress {\n  width: auto;\n  height: 3px;\n  accent-color: var(--accent);\n  position: absolute;\n  inset: 0 14px auto;\n}\n\n@container (width <= 470px) {\n  .ways {\n    grid-template-columns: auto repeat(4, auto) auto;\n    justify-content: space-between;\n    gap: 0 6px;\n    padding: 2px 10px 8px;\n  }\n\n  .ways [role=\"rowheader\"] button {\n    white-space: normal;\n    text-align: left;\n  }\n\n  .ways .took {\n    grid-column: 1 / -1;\n  }\n\n  .ways .heads .took {\n    grid-row: 1;\n  }\n\n  .ways .heads > :not(.took) {\n    grid-row: 2;\n  }\n}\n\n.ways > .caveat {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 6px;\n}\n\n.ways > .key {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 10px;\n  display: none;\n}\n\n@container (height >= 330px) {\n  .ways {\n    --hill: 28px;\n  }\n\n  .ways > [role=\"row\"] {\n    min-height: 30px;\n  }\n\n  .ways > .key {\n    display: block;\n  }\n}\n";
 	// www/stage/style/stage-picture.css?inline
-	var stage_picture_default = ".stage-picture {\n  gap: calc(4px + var(--added-gap, 0px)) calc(1.5% + var(--added-gap, 0px));\n  flex: 1;\n  align-self: stretch;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .slow, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
+	var stage_picture_default = ".stage-picture {\n  gap: calc(4px + var(--added-gap, 0px)) calc(1.5% + var(--added-gap, 0px));\n  flex: 1;\n  align-self: stretch;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .slow, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/embed/headless/selectors.ts
 	var PART = /:(is|not)\(([^)]*)\)|\.([\w-]+)|\[class\*="?([^"\]]*)"?\]|(:root)|(::?[\w-]+|\[[^\]]*\])|([\w-]+)|\*|(.)/g;
 	function patternOf(selector) {
@@ -43588,7 +43655,7 @@ ${[...lines, ...below].join("\n")}
 				builtIn,
 				omitsClients,
 				runsOn: true,
-				tellsFailover: true
+				tellsWrite: true
 			};
 			const builder = new NarrationBuilder(() => Narrator);
 			let narration = builder.build(session, frame, text, options);
@@ -49054,7 +49121,7 @@ ${[...lines, ...below].join("\n")}
 			return this.#press?.endUs ?? Math.max(this.#reachedUs, this.#props.endUs ?? 0);
 		}
 		#draw(atUs) {
-			const { width, rows, servers, names, translations, commandsUs, violationsUs, isOnStage = false, detailed = null } = this.#props;
+			const { width, rows, servers, names, translations, commandsUs, violationsUs, isOnStage = false, isBrief = false, detailed = null } = this.#props;
 			const [window, reachedUs, endUs] = [
 				this.#window,
 				this.#reachedUs,
@@ -49082,7 +49149,8 @@ ${[...lines, ...below].join("\n")}
 				width,
 				rows.height,
 				rows.fontSize,
-				isOnStage
+				isOnStage,
+				isBrief
 			].join();
 			if (key === this.#drawn) return E$1;
 			this.#drawn = key;
@@ -49097,7 +49165,8 @@ ${[...lines, ...below].join("\n")}
 				reachedUs,
 				commandsUs,
 				violationsUs,
-				detailed
+				detailed,
+				isBrief
 			}, {
 				names,
 				translations

@@ -11,7 +11,9 @@ import { LOADERS } from '../features/figures/pictures/load.ts';
 import { DRAWER } from '../stage/panels/drawer/load.ts';
 import { MORE } from '../stage/panels/more/load.ts';
 import { PRESENT } from '../stage/panels/stage/present-code.ts';
+import { CHANGE_NAME } from '../stage/panels/undo-button.ts';
 import { layoutFor } from '../stage/state/layout.ts';
+import { stagePanelOf } from '../stage/state/state.ts';
 import { STOPS } from '../stage/state/stops/load.ts';
 import { isCatchingUp, ViewModelBuilder } from '../stage/state/view-model.ts';
 import { startEngine } from './engine.ts';
@@ -26,6 +28,7 @@ export async function loadPage() {
   modules.fetch = async (address) =>
     new Response(readFileSync(`www/pkg/${/\w+\.wasm/.exec(String(address))?.[0]}`));
   const parts = [
+    CHANGE_NAME,
     DRAWER,
     STOPS,
     PRESENT,
@@ -79,6 +82,10 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
         app.effects.link() === null ||
         app.effects.run.pending ||
         app.state().replayProgress !== null ||
+        (app.state().fiveReads?.areCasesCurrent === false &&
+          !scene.playing &&
+          stagePanelOf(app.state()) === 'reads' &&
+          !app.state().isScrubbing) ||
         app.state().lessonProgress?.isSearching ||
         (scene.mode.type === 'logs' && !asking?.origin);
       if (before === app.state() && !isWaiting) break;

@@ -47,8 +47,12 @@ export function drawLeaders(
 ): void {
   const stretches = data.terms.map((span): Stretch => {
     const look = span.leader !== null ? 'leader' : span.term > 0 ? 'candidate' : 'empty';
-    if (labels === 'names')
-      return { ...span, look, texts: span.leader === null ? [] : [nameOf(sheet.ui, span.leader)] };
+    if (labels === 'names' && look !== 'empty')
+      return {
+        ...span,
+        look,
+        texts: [span.leader === null ? labelOf(sheet.ui, 'election') : nameOf(sheet.ui, span.leader)],
+      };
     return { ...span, look, texts: termTexts(sheet.ui, span, lackOfTerm(span, data), labels === 'terms') };
   });
   const isVisible = (one: Stretch) => one.look !== 'candidate' || sheet.box(one, row).width >= LEAST_ELECTION;

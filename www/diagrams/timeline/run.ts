@@ -65,7 +65,7 @@ export interface RunMoment {
   readonly violationsUs: readonly number[];
   /** The part of the run that another diagram shows. */
   readonly detailed?: Window | null;
-  /** Whether the single lane names only its leaders and its outages. */
+  /** Whether the single lane names only its leaders, elections and outages. */
   readonly isBrief?: boolean;
 }
 

@@ -22,7 +22,7 @@ import type { FiveReads } from './state.ts';
 export function askFiveWays(
   session: SessionView,
   wish: Partial<ReadQuestion>,
-): Omit<FiveReads, 'played' | 'cases'> {
+): Omit<FiveReads, 'played' | 'cases' | 'areCasesCurrent'> {
   const frame = stateWithMessages(session);
   const question = questionAt(frame, wish);
   const asked = {

@@ -13,7 +13,7 @@ import type { ModeOf, StatedScene } from '../../stage/scene/scene.ts';
 import { screenOf } from '../../stage/scene/screen.ts';
 import type { Action } from '../../stage/state/actions.ts';
 import { stagePanelOf } from '../../stage/state/state.ts';
-import { playCases } from './cases.ts';
+import { CASE_NAMES, playCases } from './cases.ts';
 import { askFiveWays, inCopy } from './five-ways.ts';
 import { goToColumn } from './rehearsal.ts';
 import { columnOf } from './shown-reads.ts';
@@ -26,7 +26,7 @@ const PAUSE_MS = 1000;
 interface PlayedCell {
   readonly session: Session;
   readonly text: string;
-  /** The last moment before the commands of the read. */
+  /** The last moment before its commands. */
   readonly beganUs: number;
   /** The cell of a link cannot be undone. */
   readonly canUndo: boolean;
@@ -52,29 +52,26 @@ export class ReadsController implements Controller<ReadsAction> {
     else if (action.type === 'undoRequested') this.#store.apply({ type: 'paused' });
   }
 
-  /** The recipient finds a case's read in the column *Now*, because the link's run has the moves of that case. */
   link(session: Session): ModeLink {
-    const { fiveReads, scene } = this.#store.state;
-    const cell = stagePanelOf(this.#store.state) === 'reads' ? fiveReads?.played : null;
-    const beganUs = this.#played?.beganUs ?? Infinity;
-    if (!fiveReads || !cell || !this.#isPlaying(session) || session.atUs() < beganUs)
-      return { needsRun: true };
-    const history = { playedWay: cell.way, beganUs };
-    const read = cell.readCase && columnOf(fiveReads, cell.readCase)?.question;
-    if (!read || scene.mode.type !== 'play') return { needsRun: true, history };
-    return { needsRun: true, history, mode: { ...scene.mode, read, readCase: null } };
+    const { state } = this.#store;
+    const cell = stagePanelOf(state) === 'reads' && this.#isPlaying(session) ? state.fiveReads?.played : null;
+    if (!cell || !this.#played) return { needsRun: true };
+    return {
+      needsRun: true,
+      history: { playedWay: cell.way, playedCase: cell.readCase, beganUs: this.#played.beganUs },
+    };
   }
 
   /** While a cell is played, the panel shows the table of the moment before its commands. */
   async restore({ history }: StatedScene): Promise<Field<unknown>[]> {
     const { session } = this.#run;
-    const { playedWay, beganUs } = history ?? {};
+    const { playedWay, playedCase = null, beganUs } = history ?? {};
     this.#askAgain();
     if (!session || !playedWay || typeof beganUs !== 'number') return [];
     const [atUs, seq] = [session.atUs(), session.seq()];
     if (beganUs > atUs) return [FIELDS.history.beganUs];
     session.seek(beganUs);
-    this.#ask(session, { way: playedWay, readCase: null });
+    this.#ask(session, { way: playedWay, readCase: playedCase });
     this.#startCases(session);
     session.seek(atUs);
     while (session.seq() > seq && session.stepBack());
@@ -112,15 +109,14 @@ export class ReadsController implements Controller<ReadsAction> {
     return isPlayed && session.atUs() >= askedUs;
   }
 
-  /** The earlier cases stay until the new ones replace them, so that the table does not flicker. */
+  /** The earlier cases stay, so that the table does not flicker. */
   #ask(session: Session, played: ReadCell | null): void {
     this.#played = null;
     this.#stopCases();
     const cases = this.#store.state.fiveReads?.cases ?? {};
-    this.#store.apply({
-      type: 'fiveReadsAsked',
-      fiveReads: { ...askFiveWays(session, this.#wish), played, cases },
-    });
+    const now = askFiveWays(session, this.#wish);
+    const fiveReads = { ...now, played, cases, areCasesCurrent: now.rows.length === 0 };
+    this.#store.apply({ type: 'fiveReadsAsked', fiveReads });
   }
 
   #amend(changes: (reads: FiveReads) => Partial<FiveReads>): void {
@@ -133,7 +129,10 @@ export class ReadsController implements Controller<ReadsAction> {
     const reads = this.#store.state.fiveReads;
     if (!reads?.rows.length) return;
     const work = playCases(session, reads.question.key, (name, result) =>
-      this.#amend(({ cases }) => ({ cases: { ...cases, [name]: result } })),
+      this.#amend(({ cases }) => ({
+        cases: { ...cases, [name]: result },
+        areCasesCurrent: name === CASE_NAMES.at(-1),
+      })),
     );
     this.#cases = work;
     work.next(); // copies the session
@@ -161,13 +160,15 @@ export class ReadsController implements Controller<ReadsAction> {
     const row = column?.rows.find((one) => one.way === way);
     if (!column || !row) return;
 
-    const beganUs = addRead(session, column, row.commands);
+    addRead(session, column, row.commands);
+    const beganUs = Math.max(0, session.atUs() - 1);
     this.#store.apply({ type: 'commandGiven', commands: row.commands, plays: true });
     this.#run.moved({ isPreview: true });
     // Other commands wait while the user has paused the run, but to choose a cell is to ask for playback.
     if (this.#store.state.pausedBy === 'user') this.#store.apply({ type: 'playToggled' });
     // Without motion, the picture shows the case at once.
-    if (!this.#store.state.scene.playing && readCase !== null) this.#run.seek(beganUs + 1);
+    if (!this.#store.state.scene.playing && readCase !== null)
+      this.#run.seek(row.read.beganUs ?? column.atUs);
     this.#played = { session, text: session.text(), beganUs, canUndo: true };
     this.#shown.forget();
     this.#amend(() => ({ played: { way, readCase } }));
@@ -181,18 +182,18 @@ export class ReadsController implements Controller<ReadsAction> {
   }
 }
 
-/** Replaces the rest of the script by a column's moves and a read. Returns the last moment before the read. */
-function addRead(session: Session, column: ReadColumn, commands: readonly Command[]): number {
+/** Replaces the rest of the script by a column's moves and a read. As after any command, the playhead is then one microsecond further. */
+function addRead(session: Session, column: ReadColumn, commands: readonly Command[]): void {
   if (column.moves.length === 0) {
     session.branchWith(commands);
-    return Math.max(0, session.atUs() - 1);
+    return;
   }
   const fromUs = session.atUs();
-  return inCopy(session, (copy) => {
+  const text = inCopy(session, (copy) => {
     goToColumn(copy, column);
     copy.branchWith(commands);
-    session.changeTo(copy.text());
-    session.seek(fromUs + 1);
-    return copy.atUs() - 1;
+    return copy.text();
   });
+  session.changeTo(text);
+  session.seek(fromUs + 1);
 }

@@ -55,6 +55,8 @@ export interface FiveReads extends ReadColumn {
   readonly hasStale: boolean;
   /** The other columns, as far as they have been played. */
   readonly cases: Readonly<Partial<Record<CaseName, ReadCase | CaseObstacle>>>;
+  /** Whether all of them have been played from this moment. Until then, those of an earlier moment stand in for them. */
+  readonly areCasesCurrent: boolean;
   /** The cell that the run plays. As long as it does, the table stays that of the earlier moment. */
   readonly played: ReadCell | null;
 }

@@ -19,6 +19,12 @@ export const HEADINGS: Readonly<Record<CaseName, string>> = {
   frozen: translatable('Frozen leader replaced'),
 };
 
+export const DESCRIPTIONS: Readonly<Record<CaseName, string>> = {
+  follower: translatable('A follower misses a new write, and a client asks that follower.'),
+  replaced: translatable('A new leader commits a write, and a client asks the old one.'),
+  frozen: translatable('The same, but the old leader and its clock stood still meanwhile.'),
+};
+
 export const OBSTACLES: Readonly<Record<CaseObstacle, string>> = {
   size: translatable('This needs three to nine voters.'),
   noLeader: translatable('These servers elect no leader in time.'),
@@ -42,7 +48,7 @@ export function tableSentence(reads: FiveReads, chosen: CaseName | null): Compar
   const isWell = reads.rows.every(({ read }) => verdictOf(read) === 'fresh');
   const [now] = reads.comparison.phrases?.clauses ?? [];
   if (!isWell || !now || columns.length < CASE_NAMES.length) return reads.comparison;
-  return narrated(now, safeModes(columns));
+  return narrated(phraseOf('right now, #', now), safeModes(columns));
 }
 
 function safeModes(columns: readonly ReadColumn[]): Phrase {
@@ -52,7 +58,9 @@ function safeModes(columns: readonly ReadColumn[]): Phrase {
   if (safe.length === WAYS.length) return phraseOf('none is stale after these three faults');
   const names = printed(tList(safe.map((way) => t('“#”', t(WAYS_TO_READ[way].name)))));
   return phraseOf(
-    safe.length === 1 ? 'only # is never stale in this table' : 'only # are never stale in this table',
+    safe.length === 1
+      ? 'after a fault and a new write, only # stays safe'
+      : 'after a fault and a new write, only # stay safe',
     names,
   );
 }

@@ -7,6 +7,8 @@ import { t } from '../../base/translations/t.ts';
 import { clamp, round } from '../../diagrams/geometry.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { type ReadRow, readValue, roughly, tookUs, verdictOf } from '../../run/explain/five-reads.ts';
+import { writtenValue } from '../../run/explain/operation.ts';
+import { shortened } from '../../run/explain/operation-result.ts';
 import type { Way } from '../../run/explain/ways-to-read.ts';
 import { WAYS, WAYS_TO_READ } from '../../run/explain/ways-to-read.ts';
 import { isNewClient } from '../../run/scenario/read-question.ts';
@@ -17,9 +19,11 @@ import { CASE_NAMES } from './cases.ts';
 import { axisUs, laneNames, readCourse } from './course-diagram.ts';
 import { chosenCase, columnOf } from './shown-reads.ts';
 import type { CaseName, FiveReads, ReadColumn, ReadsProps } from './state.ts';
-import { HEADINGS, OBSTACLES, reasonIn } from './table-words.ts';
+import { DESCRIPTIONS, HEADINGS, OBSTACLES, reasonIn } from './table-words.ts';
 
 const SEQUENCE_ICON = lines('M2 4.5h12m-3-3 3 3-3 3M14 11.5H2m3-3-3 3 3 3');
+/** A cell has room for two values of this many characters. */
+const LONGEST_VALUE = 4;
 const COLUMNS = [null, ...CASE_NAMES];
 
 const headingOf = (name: CaseName | null): string => (name === null ? t('Now') : t(HEADINGS[name]));
@@ -27,12 +31,11 @@ const headingOf = (name: CaseName | null): string => (name === null ? t('Now') :
 export function readTable(reads: FiveReads, props: ReadsProps): TemplateResult {
   const { viewModel, state } = props;
   const chosen = chosenCase(state);
-  const isComplete = CASE_NAMES.every((name) => reads.cases[name] !== undefined);
   const draw =
     () => html`<thead><tr><td></td>${COLUMNS.map((name) => columnHead(name, name === chosen, props))}
       <th scope="col" class="of-messages"><span>${t('Messages')}<span class="soft">${headingOf(chosen)}</span></span></th></tr></thead>
     <tbody>${WAYS.map((way) => withServerNames(modeRow(way, reads, props), viewModel.ui))}</tbody>`;
-  return html`<table class="read-table" aria-label=${t('Read modes')} aria-busy=${!isComplete} .style=${playheadOf(reads, props)}>
+  return html`<table class="read-table" aria-label=${t('Read modes')} aria-busy=${!reads.areCasesCurrent && !state.scene.playing} .style=${playheadOf(reads, props)}>
     ${guard([reads, chosen, state.home, viewModel.frame.clients.length], draw)}</table>`;
 }
 
@@ -45,7 +48,7 @@ function playheadOf(reads: FiveReads, { viewModel }: ReadsProps): string {
 }
 
 function columnHead(name: CaseName | null, isChosen: boolean, { dispatch }: ReadsProps): TemplateResult {
-  return html`<th scope="col"><button type="button" class="read-case" aria-pressed=${isChosen}
+  return html`<th scope="col"><button type="button" class="read-case" aria-pressed=${isChosen} title=${name === null ? nothing : t(DESCRIPTIONS[name])}
     @click=${() => dispatch({ type: 'readCaseChosen', readCase: name })}>${pictogram(name)}<span>${headingOf(name)}</span></button></th>`;
 }
 
@@ -84,9 +87,15 @@ function cell(way: Way, readCase: CaseName | null, reads: FiveReads, props: Read
 function answer({ read }: ReadRow, { question }: ReadColumn): TemplateResult | string {
   if (read.beganUs === null) return t('not asked');
   if (verdictOf(read) === 'unanswered') return t(read.outcome?.type === 'Failed' ? 'refused' : 'waits');
-  const value = readValue(read, question.key, t);
-  if (verdictOf(read) === 'stale') return html`<b>${t('stale')}</b> <span>${value}</span>`;
-  return html`<b>${value}</b> <span>${roughly(tookUs(read))}</span>`;
+  if (verdictOf(read) === 'stale')
+    return html`<b>${t('stale')}</b> <span>${t('#, not #', ...staleValues(read))}</span>`;
+  return html`<b>${readValue(read, question.key, t)}</b> <span>${roughly(tookUs(read))}</span>`;
+}
+
+/** What a stale read has returned, and what it should have. */
+function staleValues({ outcome, missed }: ReadRow['read']): string[] {
+  const values = [outcome?.type === 'Ok' ? outcome.value : null, missed && writtenValue(missed)];
+  return values.map((value) => (value === null ? '–' : shortened(value, LONGEST_VALUE)));
 }
 
 /** The lanes are a button that opens the sequence diagram. A narrow panel has only its icon. */

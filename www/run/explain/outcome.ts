@@ -6,6 +6,7 @@ import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { NO_CAPTION, narrated } from './caption.ts';
 import { type Claim, hasRole, mentions, type Statement } from './claims.ts';
 import { verb } from './format.ts';
+import { operationLabel } from './operation.ts';
 import { named, phraseOf, termOf } from './phrases.ts';
 import { hasMajority, isMajority, leaderOf, leadersOf, majorities, reachedBy, reachOf } from './quorum.ts';
 import { narratedSummary } from './summary.ts';
@@ -168,4 +169,26 @@ function haveSameLog(servers: readonly ServerFrame[]): boolean {
   const cells = ({ log }: ServerFrame) => log.map(({ index, term, text }) => [index, term, text]).join();
   const hasEnd = ({ up, log, lastIndex }: ServerFrame) => up && log.at(-1)?.index === lastIndex;
   return servers.every(hasEnd) && new Set(servers.map(cells)).size === 1;
+}
+
+/** The outcome of a run whose last command, at `commandedUs`, was a write that is now committed. `null` for any other run. */
+export function writeOutcome(frame: Frame, commandedUs: number): Statement | null {
+  const [leader, rival] = leadersOf(frame);
+  if (!leader || rival || !isAboutSides(frame) || problemOf(frame) !== null) return null;
+  const entry = leader.log.at(-1);
+  if (entry?.kind !== 'command' || entry.index !== leader.lastIndex || entry.index > leader.commitIndex)
+    return null;
+  const isLastCommand = frame.clients.some(
+    ({ last }) =>
+      last?.outcome === 'ok' &&
+      last.invokedUs >= commandedUs &&
+      operationLabel(last.operation) === entry.text,
+  );
+  if (!isLastCommand) return null;
+  const { phrases, claims, repeatsAnalysis } = outcome(frame);
+  return {
+    ...narrated(phraseOf('# is committed', entryName(entry.text)), ...(phrases?.asides ?? [])),
+    repeatsAnalysis,
+    claims: [{ type: 'entry', names: [leader.id], index: entry.index, is: 'committed' }, ...claims],
+  };
 }

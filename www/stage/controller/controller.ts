@@ -19,8 +19,6 @@ export interface ModeLink {
   /** The values that the mode restores by itself. */
   readonly implied?: Partial<Scene>;
   readonly history?: StatedScene['history'];
-  /** Replaces the scene's own. */
-  readonly mode?: Scene['mode'];
 }
 
 /** `Own` are the actions of its feature. */

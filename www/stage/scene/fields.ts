@@ -73,6 +73,7 @@ export const DRAWERS = [
   'script',
 ] as const;
 const WAYS = ['log', 'read-index', 'lease', 'leader-local', 'stale'] as const;
+const READ_CASES = ['follower', 'replaced', 'frozen'] as const;
 const OPERATION: Format<number | (typeof WAYS)[number]> = {
   expected: 'an event number or a read mode',
   read: (text) => COUNT.read(text) ?? oneOf(WAYS).read(text),
@@ -266,7 +267,7 @@ export const FIELDS = {
     /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
     read: field('read', READ, {}, { inFragment: 'ask' }),
     /** The column of *Compare reads* whose messages are shown: `follower`, `replaced` or `frozen`. The default is the present moment. */
-    readCase: optional('read-case', oneOf(['follower', 'replaced', 'frozen']), { inFragment: 'readcase' }),
+    readCase: optional('read-case', oneOf(READ_CASES), { inFragment: 'readcase' }),
     /** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
     question: optional('question', TEXT),
     /** Names for the clients on the stage, such as `C1=Ann`. Unlike `names`, it does not make a figure. */
@@ -335,7 +336,9 @@ export const FIELDS = {
     otherBranchName: optional('versusname', TEXT),
     /** The read mode that the user chose to play in *Compare reads*. */
     playedWay: optional('way', oneOf(WAYS)),
-    /** The time at which the read of `way`, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
+    /** The column in which `way` is played, as in `read-case`. */
+    playedCase: optional('waycase', oneOf(READ_CASES)),
+    /** The time at which the read of `way` with the moves of its case, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
     beganUs: optional('began', TIME),
     /** The lesson's run with the user's solutions, as its difference from the scenario. */
     solution: optional('solution', TEXT),

@@ -5,7 +5,7 @@ import type { SessionView } from '../../base/engine/engine.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { mentions } from '../../run/explain/claims.ts';
 import { INVITATION, splitAtFirstPicture } from '../../run/explain/opening.ts';
-import { outcome } from '../../run/explain/outcome.ts';
+import { outcome, writeOutcome } from '../../run/explain/outcome.ts';
 import type { ScriptedNarrator as Narrator } from '../../run/explain/scripted-narrator.ts';
 import type { NarrationStep } from '../../run/explain/steps.ts';
 import { writtenSteps } from '../../run/explain/written-stories.ts';
@@ -80,9 +80,10 @@ export class NarrationBuilder {
     const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
     const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
     const steps = this.#steps.map((step, i) => (i === at ? asOfNow(step, frame, teller) : step));
-    const failover =
-      options.tellsFailover && steps[at]?.kind === 'outcome' && teller.failoverIn(frame, session);
-    if (failover && steps[at]) steps[at] = { ...steps[at], repeatsAnalysis: false, ...failover };
+    if (options.tellsWrite && steps[at]?.kind === 'outcome') {
+      const ofWrite = teller.failoverIn(frame, session) ?? writeOutcome(frame, teller.commandedUs);
+      if (ofWrite) steps[at] = { ...steps[at], repeatsAnalysis: false, ...ofWrite };
+    }
     if (omitsClients && steps[at]) steps[at] = { ...steps[at], unnamed: ['clients'] };
     if (text === FRESH_RUN && frame.atUs >= FRESH_RUN_US && steps[at])
       steps[at] = { ...steps[at], ...outcome(frame), kind: 'outcome', ...INVITATION };

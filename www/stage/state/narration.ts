@@ -50,8 +50,8 @@ export interface NarrationOptions {
   /** The name of the built-in scenario, as long as the user has not changed it. */
   readonly builtIn?: string | null;
   readonly runsOn?: boolean;
-  /** The outcome of a crash says what became of the latest write, or suggests one. */
-  readonly tellsFailover?: boolean;
+  /** The outcome of a write or a crash says what became of the latest write, or suggests one. */
+  readonly tellsWrite?: boolean;
   /** Clients are neither mentioned nor drawn. */
   readonly omitsClients?: boolean;
 }

@@ -298,7 +298,7 @@ export class ViewModelBuilder {
       runsOn: runsOn(state),
       // An answer about logs needs a client only to create entries. The user's first command removes the end.
       omitsClients: playsAnswer(state) && frame.scenarioEndUs !== null,
-      tellsFailover: hasMainControls,
+      tellsWrite: hasMainControls,
     };
     const details = VIEW_DETAILS.request();
     if (details === null) return withoutNarrator(frame, text, options);

@@ -29,7 +29,7 @@ test('Present fills the window if full screen is refused, and all of its text is
   await page.evaluate(() => {
     document.documentElement.requestFullscreen = () => Promise.reject(new TypeError('Refused'));
   });
-  await button(page, 'Present').press('Enter');
+  for (const name of ['Stage options', 'Present']) await button(page, name).press('Enter');
   await expect(page.locator('.site-bar')).toBeHidden();
   expect(await page.locator('.page.present').boundingBox()).toEqual({ x: 0, y: 0, width: 1280, height: 720 });
   for (let stop = 1; stop <= 17; stop++) {
@@ -45,7 +45,7 @@ test('Present fills the window if full screen is refused, and all of its text is
   const card = await page.locator('.present-cover').boundingBox();
   expect(card?.x).toBeGreaterThanOrEqual((cluster?.x ?? 0) + (cluster?.width ?? Infinity));
   await press(page, 'Escape', 3);
-  await expect(button(page, 'Present')).toBeFocused();
+  await expect(button(page, 'Stage options')).toBeFocused();
   await expect(page.locator('.site-bar')).toBeVisible();
 });
 

@@ -28,7 +28,7 @@ async function openPanel(page: Page, name: string) {
 test('a cell of Compare reads is played, shared and undone @main', async ({ page, context }) => {
   const panel = await openPanel(page, 'Compare reads');
   await expect(panel.getByRole('button', { name: /^x=10 \d+ ms$/ })).toHaveCount(5);
-  await expect(panel.getByRole('button', { name: 'stale x=10' })).toHaveCount(6);
+  await expect(panel.getByRole('button', { name: 'stale 10, not 11' })).toHaveCount(6);
   await button(page, 'Leader replaced').first().click();
   await expect(page.locator('.stage-text')).toContainText(
     /If S3 is cut off while S\d takes over and commits x=11, two modes are stale\./,
@@ -37,7 +37,9 @@ test('a cell of Compare reads is played, shared and undone @main', async ({ page
   const stale = readCell(page, 'Leader alone', 2);
   await stale.press('Enter');
   await expect(stale).toHaveAttribute('aria-pressed', 'true');
-  await expect(page).toHaveURL(/put\+x=11.*get\+x\+leader-local\+via\+S3\/.*panel=reads\/ask=C\d\.S3\.x/);
+  await expect(page).toHaveURL(
+    /put\+x=11.*get\+x\+leader-local\+via\+S3\/.*panel=reads\/.*way=leader-local\/waycase=replaced/,
+  );
   await button(page, 'Share').click();
   await openShareOptions(page);
   for (const name of [/^Embed$/, /^Copy iframe/]) await button(page, name).click();
@@ -45,7 +47,7 @@ test('a cell of Compare reads is played, shared and undone @main', async ({ page
   await expect(frame).toHaveValue(/controls=explore&amp;theme=light#/);
   const embedded = await context.newPage();
   await embedded.goto(/src="(.*?)"/.exec(await frame.inputValue())?.[1]?.replaceAll('&amp;', '&') ?? '');
-  await expect(readCell(embedded, 'Leader alone', 0)).toHaveText('stale x=10');
+  await expect(readCell(embedded, 'Leader alone', 2)).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0); // its preview has the same panel
   await button(page, /^Undo/).click();
@@ -68,7 +70,7 @@ test('a stranger who opens the link of a played cell sees the stale answer, and 
   await stranger.goto(await page.getByRole('textbox', { name: 'Text to copy' }).inputValue());
   await expect(stranger.locator('.stage-text')).toContainText(answer);
   await expect(stranger.locator('.server .value.old')).toHaveText([/x=10/]);
-  await expect(readCell(stranger, 'Lease', 0)).toHaveAttribute('title', 'S3’s clock is behind');
+  await expect(readCell(stranger, 'Lease', 3)).toHaveAttribute('title', 'S3’s clock is behind');
 });
 
 test('a drag or a held key is one change of a timeout, and the timeline shows the timers', async ({

@@ -67,7 +67,7 @@ describe('WebKitGTK', { skip: BINARY === undefined && 'WebKitGTK is not installe
       );
       const list = await app.find('list', /^Server$/);
       assert.equal(await app.evaluate((select) => getComputedStyle(select).appearance, list), 'none');
-      await app.click('button', /^stale x=/);
+      await app.click('button', /^stale /);
       await app.box('.read-cell[aria-pressed=true]');
     },
   );

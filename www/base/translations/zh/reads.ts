@@ -15,6 +15,13 @@ export const READ_LABELS = {
   'Follower cut off': 'Follower 被隔离',
   'Leader replaced': 'Leader 被取代',
   'Frozen leader replaced': 'Leader 冻结后被取代',
+  'A follower misses a new write, and a client asks that follower.':
+    '一个 Follower 错过了新的写入，客户端向它读取。',
+  'A new leader commits a write, and a client asks the old one.':
+    '新 Leader 提交了写入，客户端却向旧 Leader 读取。',
+  'The same, but the old leader and its clock stood still meanwhile.':
+    '同上，但这期间旧 Leader 和它的时钟都停住了。',
+  '#, not #': '#，应为 #',
   'This needs three to nine voters.': '需要 3 到 9 个投票节点。',
   'These servers elect no leader in time.': '这些节点没能及时选出 Leader。',
   'The others elect no new leader in time.': '其余节点没能及时选出新 Leader。',
@@ -67,8 +74,9 @@ export const READ_LABELS = {
   'no mode is stale': '没有哪种方式会读到旧值',
   'after a fault, each of them can be stale': '发生故障后，每种方式都可能读到旧值',
   'none is stale after these three faults': '在这三种故障之后，没有哪种方式读到旧值',
-  'only # is never stale in this table': '表中只有#从不读到旧值',
-  'only # are never stale in this table': '表中只有#从不读到旧值',
+  'right now, #': '此刻，#',
+  'after a fault and a new write, only # stays safe': '发生故障并写入新值后，只有#仍然安全',
+  'after a fault and a new write, only # stay safe': '发生故障并写入新值后，只有#仍然安全',
   'all five modes': '5 种方式都',
   'one mode': '1 种方式',
   '# modes': '# 种方式',

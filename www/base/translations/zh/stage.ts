@@ -29,6 +29,8 @@ export const STAGE_LABELS = {
   'Back here, for another ending.': '回到这里，看另一种结局。',
   'Press Esc again to end the talk, or F5 for full screen.': '再按一次 Esc 结束演示，或按 F5 全屏。',
   'is a client.': '是客户端。',
+  'A committed entry': '已提交的条目',
+  'is on a majority, and is final.': '已保存在多数派上，不会再改变。',
   'A ring': '圆环',
   'is a timer. If it runs out, an election starts.': '是计时器，到期就发起选举。',
   'A term': '任期',

@@ -11,7 +11,7 @@ import type { Mark } from '../../../diagrams/spotlight.ts';
 import type { AnalysedWrite } from '../../../generated/analysis.ts';
 import type { AnalysisLine } from '../../../run/explain/analysis/line.ts';
 import { mainLine } from '../../../run/explain/analysis/lines.ts';
-import { operation } from '../../../run/explain/operation.ts';
+import { operationLabel } from '../../../run/explain/operation.ts';
 import type { Action, Dispatch } from '../../state/actions.ts';
 import type { ShownAnalysis } from '../../state/analyst.ts';
 import { showsAnalysis } from '../../state/flow.ts';
@@ -95,7 +95,7 @@ export function lossLink(props: PageProps): TemplateResult | null {
     focusExplain(currentTarget);
     dispatch({ type: 'endingRequested', write: write.position, ending: 'lost' });
   };
-  return html` <button type="button" class="link" @click=${show}>${t('Show how # can be lost', operation(write.write.operation))}</button>`;
+  return html` <button type="button" class="link" @click=${show}>${t('Show how # can be lost', operationLabel(write.write.operation))}</button>`;
 }
 
 interface OpenVerdict {

@@ -15,5 +15,6 @@ export function stageKey({ viewModel, state }: PageProps): TemplateResult | type
     ${row(t('A ring'), t('is a timer. If it runs out, an election starts.'))}
     ${row(t('A term'), t('is a numbered period with at most one leader.'))}
     ${row(isTerse(viewModel, state) ? t('t#', 1) : t('A no-op'), t('is the empty entry that starts a term.'))}
+    ${row(t('A committed entry'), t('is on a majority, and is final.'))}
   </dl>`;
 }

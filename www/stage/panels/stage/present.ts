@@ -43,7 +43,7 @@ export function presentOnScreen({ shadowRoot }: HTMLElement, talk: Talk | null, 
   document.onfullscreenchange = wantsFullScreen ? screenChanged : null;
   if (!fillScreen(talk !== null, wantsFullScreen)) return;
   // The button that was pressed has gone. From the root, Space plays and Tab reaches the first control.
-  const button = talk ? null : shadowRoot?.querySelector<HTMLElement>('.presents');
+  const button = talk ? null : shadowRoot?.querySelector<HTMLElement>('.opens-tools');
   (button ?? shadowRoot?.querySelector<HTMLElement>('.root'))?.focus({ preventScroll: true });
 }
 

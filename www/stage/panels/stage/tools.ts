@@ -16,7 +16,7 @@ import { canReplay, movesOf } from '../../moves/run-moves.ts';
 import { type Action, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
 import { isFlowOpen } from '../../state/flow.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
-import { hasTask, isSolving, slots } from '../../state/slots.ts';
+import { isSolving, slots } from '../../state/slots.ts';
 import { startOverHint } from '../../state/start-over.ts';
 import { canChangeMembers, canSwitch, playsAnswer, type State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
@@ -43,7 +43,7 @@ export function rowTools(props: PageProps, openers: Content = nothing): Template
   const isInRow = props.state.page.width >= SETUP_IN_ROW_FROM;
   return html`${isInRow ? [sizeMenu(props), rulesButton(props)] : nothing}
     <span class="spring"></span>${replayProgress(props)}${openers}
-    ${isInRow ? moveSwitch(props) : nothing}${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, isInRow)}${explainButton(props)}`;
+    ${isInRow ? moveSwitch(props) : nothing}${shareButton(props)}${optionsMenu(props, isInRow)}${explainButton(props)}`;
 }
 
 const TITLES = new Lazy(() => import('../../../run/scenario/catalog-titles.ts'));
@@ -57,14 +57,6 @@ export function runTopic({ state }: PageProps): unknown {
 
 /** An answer about logs and a puzzle have their own cluster and rules. */
 const isRunFixed = (state: State): boolean => playsAnswer(state) || isSolving(state);
-
-const hasPresentButton = ({ state }: PageProps): boolean =>
-  !state.isEmbedded && state.page.width >= RULE_NAMES_FROM && !hasTask(state);
-
-function presentButton({ state, dispatch }: PageProps): TemplateResult {
-  return html`<button type="button" class="button presents" aria-keyshortcuts="Shift+P" title="${t('Fill the screen, for a talk')} (Shift P)"
-    @click=${() => dispatch(togglePresent(state))}>${t('Present')}</button>`;
-}
 
 const hasSwitch = ({ viewModel, state }: PageProps): boolean =>
   canSwitch(state, viewModel.scenario) && !isSolving(state);
@@ -241,7 +233,7 @@ function optionsMenu(props: PageProps, isSetupInRow: boolean): TemplateResult {
   return toolsMenu(
     { id: 'tools', label: t('Options'), name: t('Stage options') },
     html`${hasStartOver ? startOver : nothing}${isSetupInRow ? nothing : setupItems(props)}${isRunFixed(state) || state.isEmbedded ? nothing : edit}${isSolving(state) ? nothing : ask}
-      ${hasPresentButton(props) || state.isEmbedded ? nothing : item('present', 'Present', togglePresent(state))}
+      ${state.isEmbedded ? nothing : item('present', 'Present', togglePresent(state), { key: 'Shift+P', detail: 'Fill the screen, for a talk' })}
       ${state.home === '' ? item('lessons', 'Lessons', SHOW_LESSONS, { key: 'L' }) : nothing}
       <hr />
       ${item('help', 'Keys and colours', { type: 'overlayToggled', overlay: 'help' }, { key: '?' })}`,

@@ -33,7 +33,7 @@ export function pausedNarration(
   const text = session.text();
   return knownNarrations(session, [text, session.atUs(), session.seq(), builtIn, omitsClients], () => {
     const [frame, scenario] = [stageFrame(session, null), session.scenario()];
-    const options = { builtIn, omitsClients, runsOn: true, tellsFailover: true };
+    const options = { builtIn, omitsClients, runsOn: true, tellsWrite: true };
     const builder = new NarrationBuilder(() => Narrator);
     let narration = builder.build(session, frame, text, options);
     for (let reads = 1; narration.isReading && reads < MOST_READS; reads++)

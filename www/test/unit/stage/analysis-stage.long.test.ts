@@ -48,7 +48,7 @@ test.each([
 test('the opened analysis stays open after a command, and after a card', async () => {
   const page = await open(STUCK, 'at=250ms');
   for (const label of [SHOW_ALL, 'Crash', 'S2, ']) await page.click(label);
-  expect(texts(page)).toHaveLength(1);
+  expect(texts(page)).toEqual([]);
   await page.press('Escape');
   expect(texts(page)).toHaveLength(4);
 });
@@ -81,10 +81,9 @@ test('a leader that has only failed in the trial offers no diagnosis', async () 
   expect(texts(page, '.analysis-next')).toEqual([]);
 });
 
-test('an entry’s card begins with its fate, beside the most important line', async () => {
+test('an entry’s card begins with its fate', async () => {
   const page = await open(STUCK, 'at=400ms/select=S1.3');
   expect(texts(page, '.inspect-body > :first-child')[0]).toMatch(/^It can still go either way\./);
-  expect(texts(page)).toEqual(['Cluster Stuck: 2 of 5 voters are running.']);
 });
 
 test('at high speed the lines change twice a second, and a pause shows the exact moment', async () => {

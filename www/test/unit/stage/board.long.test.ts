@@ -10,9 +10,9 @@ beforeAll(loadPage);
 const STUCK = '#raft+1/0ms+timeout+S1/300ms+crash+S1+S2+S3/view=stage/at=3s';
 const PHONE = { width: 390, height: 792 };
 
-test('the timeline has a lane for each server for as long as Timeouts is open', async () => {
+test('each server has a lane with its timers for as long as Timeouts is open', async () => {
   const page = await drawnPage(STUCK);
-  const hasLanes = () => /S4.*S5/s.test(page.root.querySelector('.timeline-row')?.textContent ?? '');
+  const hasLanes = () => /S4.*S5/s.test(page.root.querySelector('.timer-lanes')?.textContent ?? '');
   await page.click('Timeouts');
   expect(hasLanes()).toBe(true);
   await page.click('Timeouts');
@@ -20,8 +20,8 @@ test('the timeline has a lane for each server for as long as Timeouts is open', 
 });
 
 test.each([
-  ['the board', '', undefined, false],
-  ['a board without the analysis', '/analysis=none', undefined, true],
+  ['the column', '', undefined, false],
+  ['a column without the analysis', '/analysis=none', undefined, true],
   ['a phone', '', PHONE, true],
 ])(
   'the idle sentence has its aside only where nothing else says it: %s',

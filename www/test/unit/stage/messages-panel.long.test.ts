@@ -42,7 +42,7 @@ test('a row of Compare reads shows its messages without changing the run, also w
   expect(diagram(page)).toBeNull();
 
   const other = await drawnPage(`${RUN}/at=300ms/panel=reads`);
-  await other.click('Through the log');
+  other.dispatch({ type: 'readPlayed', way: 'log', readCase: null });
   other.dispatch({ type: 'scrubbed', atUs: 330_000 });
   await other.click('Show the messages: ReadIndex');
   expect(spoken(other)).toBe(readIndex);

@@ -35,7 +35,7 @@ describe('an unchanged built-in scenario', () => {
     const page = await drawnPage('?scenario=figure-8&view=stage&at=500ms');
     expect(page.scene()).toMatchObject({ view: 'stage', atUs: 500_000, playing: false });
     expect(await page.url()).toBe(
-      `#raft+1/by=${ENGINE.version()}/rest=38/scenario=figure-8/view=stage/at=500ms`,
+      `#raft+1/by=${ENGINE.version()}/rest=45/scenario=figure-8/view=stage/at=500ms/flow=1`,
     );
   });
 

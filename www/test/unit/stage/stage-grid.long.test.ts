@@ -109,11 +109,7 @@ const linksOf = ({ root }: DrawnPage) =>
 
 test.each([
   ['a crash', '300ms+crash+S2', 'See the messages'],
-  [
-    'a write on two servers',
-    '300ms+partition+S1+S2+C1+.b+S3+S4+S5+C2/310ms+C1+put+x=2+via+S1',
-    'Show how x=2 can be lost',
-  ],
+  ['a write on two servers', '300ms+crash+S3+S4+S5/310ms+C1+put+x=2+via+S1', 'Show how x=2 can be lost'],
   ['three crashes', '300ms+crash+S1+S2+S3', 'Why, and what helps'],
 ])('after %s, the sentence offers one link', async (_, moves, link) => {
   const page = await drawnPage(`${START}/${moves}/view=stage/at=3000ms/flow=0`, SIZES.laptop);

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // The stage's toolbar, *Start over*, and the lease experiments of Compare reads, by clicks.
 
-import { beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { REPLAYS } from '../../../app/effects.ts';
 import { OPENING } from '../../../run/scenario/catalog.ts';
 import { MOVE_BY_MOVE } from '../../../stage/controller/move-guard.ts';
@@ -20,14 +20,13 @@ async function newCluster() {
   return page;
 }
 
-test('the title row has eight tools, and names the rules that are on', async () => {
+test('the title row has seven tools, and names the rules that are on', async () => {
   const page = await newCluster();
   expect(page.texts(TOOL_ROW)).toEqual([
     'Scenarios',
     '5 servers',
     'Rules',
     'Move by move',
-    'Present',
     'Share',
     'Options',
     'Explain',
@@ -37,20 +36,6 @@ test('the title row has eight tools, and names the rules that are on', async () 
   expect(page.names(/^Rules/)).toEqual(['Rules: PreVote, CheckQuorum']);
   expect(page.texts('[role=switch][aria-checked=true] b')).toEqual(['PreVote', 'CheckQuorum']);
   expect(page.texts('#rules-menu > p').join()).not.toContain(AS_IN_PAPER);
-});
-
-test('without the board’s column, the same tools stand in a row', async () => {
-  const page = await usedPage('#raft+1/view=stage/at=1s/flow=0');
-  expect(page.texts(TOOL_ROW)).toEqual([
-    'Scenarios',
-    '5 servers',
-    'Rules',
-    'Move by move',
-    'Present',
-    'Share',
-    'Options',
-  ]);
-  expect(page.texts(BOARD_TOOLS)).toEqual([]);
 });
 
 test.each([
@@ -158,8 +143,6 @@ test('beside a played cell, a correct answer of another mode names that mode too
 
 test('a case that cannot be played says why', async () => {
   const page = await usedPage('#raft+1/servers+2/500ms+C1+put+x=1/view=stage/at=1s/panel=reads');
-  await vi.waitUntil(() => page.drawn.state().fiveReads?.cases.frozen);
-  await page.drawn.settle();
   expect(page.texts('.read-table .obstacle')).toEqual(Array(3).fill('This needs three to nine voters.'));
   expect(page.texts('.read-cell')).toHaveLength(5);
 });

@@ -183,7 +183,7 @@ async function follow(page: Page, hint: string): Promise<void> {
   if (!pattern || !way) throw new Error(`No control is known for “${hint}”`);
   await way(page, ...(pattern.exec(hint)?.slice(1) ?? []));
   // An open card or panel takes the room of the hints on a phone.
-  if (page.texts('.with-detail').length > 0) await page.press('Escape');
+  if (page.texts('.stage-grid:not(.detail-none)').length > 0) await page.press('Escape');
 }
 
 /** `read` is how the visitor understands a hint. */

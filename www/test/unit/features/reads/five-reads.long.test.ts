@@ -54,7 +54,7 @@ function asked(text: string, atUs: number, wish = {}) {
   return askFiveWays(session, wish);
 }
 
-const isComplete = ({ cases }: FiveReads): boolean => cases.frozen !== undefined;
+const isComplete = ({ areCasesCurrent }: FiveReads): boolean => areCasesCurrent;
 
 const verdicts = ({ rows }: Pick<FiveReads, 'rows'>): string =>
   rows.map(({ read }) => verdictOf(read)).join(' ');
@@ -247,7 +247,14 @@ test('a leader that is cut off has no lease any more', () => {
 
 test('the sentence names the safe modes, or tells the chosen case', async () => {
   const reads = await shown(await opened(FRESH_RUN, FRESH_RUN_US));
-  expect([null, ...CASE_NAMES].map((name) => withAside(tableSentence(reads, name)))).toMatchInlineSnapshot();
+  expect([null, ...CASE_NAMES].map((name) => withAside(tableSentence(reads, name)))).toMatchInlineSnapshot(`
+    [
+      "Right now, all five modes answer 1. After a fault and a new write, only “ReadIndex” and “Through the log” stay safe.",
+      "If S5 is cut off while S3 commits x=2, one mode is stale. S5 has only the old value.",
+      "If S3 is cut off while S5 takes over and commits x=2, two modes are stale. S3 does not know that S5 leads.",
+      "If S3 is frozen while S5 takes over and commits x=2, three modes are stale. S3’s clock is behind.",
+    ]
+  `);
 });
 
 test.each([
@@ -271,7 +278,7 @@ test.each([
     }
   expect(page.text()).toMatch(/freeze S\d.*resume S\d/s);
   page.dispatch({ type: 'undoRequested' });
-  expect(await shown(page, ({ played }) => played === null)).toEqual(before);
+  expect(await shown(page, (reads) => reads.played === null && isComplete(reads))).toEqual(before);
   expect([page.text(), page.scene().atUs, page.scene().playing]).toEqual([text, atUs, false]);
 });
 
@@ -360,14 +367,14 @@ test('a link restores the panel with its question and its answers, wherever its 
   const author = await opened(SPLIT, 3_000_000);
   author.dispatch({ type: 'scrubbed', atUs: 1_290_000 });
   author.dispatch({ type: 'readWished', wish: { client: 'C1', server: 'S4', key: 'a.b' } });
-  const reads = await shown(author, ({ question }) => question.key === 'a.b');
+  const reads = await shown(author, (one) => one.question.key === 'a.b' && isComplete(one));
   const link = await author.url();
   expect(link).toContain('/view=stage/at=1290ms/');
   expect(link).toContain('/panel=reads/ask=C1.S4.a.b');
   const reader = unrenderedPage();
   await reader.open(link);
   expect(reader.scene().playing).toBe(false);
-  expect(await shown(reader, ({ atUs }) => atUs > 0)).toMatchObject({ ...reads, cases: {} });
+  expect(await shown(reader, (one) => one.atUs > 0 && isComplete(one))).toEqual(reads);
   await reader.open('raft+1/view=stage/panel=reads/ask=C77.S0.x;crash');
   expect((await shown(reader, ({ atUs }) => atUs === 0)).question).toEqual({
     client: 'C1',
@@ -376,7 +383,7 @@ test('a link restores the panel with its question and its answers, wherever its 
   });
 });
 
-test('a link has the chosen case, or the read that a case has played', async () => {
+test('a link has the chosen case, and the cell that is played', async () => {
   const author = await opened(FRESH_RUN, FRESH_RUN_US);
   author.dispatch({ type: 'readCaseChosen', readCase: 'follower' });
   const reader = unrenderedPage();
@@ -387,9 +394,8 @@ test('a link has the chosen case, or the read that a case has played', async () 
   author.dispatch({ type: 'readPlayed', way: 'stale', readCase: 'follower' });
   author.dispatch({ type: 'scrubbed', atUs: column?.rows[0]?.read.endedUs ?? 0 });
   await reader.open(await author.url());
-  const reads = await shown(reader, ({ played }) => played !== null);
-  expect(reads).toMatchObject({ played: { way: 'stale', readCase: null }, question: column?.question });
-  expect(reads.rows.map(({ read }) => read.outcome)).toEqual(column?.rows.map(({ read }) => read.outcome));
+  const received = await shown(reader, (reads) => reads.played !== null && isComplete(reads));
+  expect(received).toEqual(await shown(author));
 });
 
 test.each([
