@@ -35,6 +35,7 @@ import { isGuided } from '../stage/scene/scene.ts';
 import { isDefaultFigure, isReadersRun, screenOf, showsKnownFuture } from '../stage/scene/screen.ts';
 import type { SceneLink } from '../stage/scene/url.ts';
 import { problem } from '../stage/state/actions.ts';
+import { opensForMoves } from '../stage/state/column.ts';
 import { withoutTalk } from '../stage/state/history/talk.ts';
 import { endsOpening } from '../stage/state/opening.ts';
 import { runsOn } from '../stage/state/running.ts';
@@ -348,8 +349,13 @@ export class Effects {
     switch (action.type) {
       case 'presetChosen': {
         const text = loadedText(action.name);
-        if (text !== null) run.open(text, { splitsCases });
-        else void this.#repeatAfter(scenarioText(action.name), action);
+        if (text === null) void this.#repeatAfter(scenarioText(action.name), action);
+        else if (
+          run.open(text, { splitsCases }) &&
+          isMoveByMove(run.scenario) &&
+          opensForMoves(this.#store.state)
+        )
+          this.#store.apply({ type: 'sceneChanged', changes: { hasFlow: true } });
         return true;
       }
       case 'scenarioApplied': {

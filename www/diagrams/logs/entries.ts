@@ -155,7 +155,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
     const isRound = cell.kind === 'configuration';
     let texts = isBlank ? [''] : entryTexts(cell, ui);
     if (startsTerm) texts = [labelOf(ui, 't#', term)];
-    const content = `${isRound ? 'voters ' : ''}${text}`;
+    const content = startsTerm ? `${texts[0]}, ${text}` : `${isRound ? 'voters ' : ''}${text}`;
     // On the stage, the term precedes the content as it does in the cell (WCAG 2.5.3).
     const withTerm = ui.isEnlarged
       ? t('#, term #: #', index, term, content)

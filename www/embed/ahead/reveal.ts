@@ -28,7 +28,7 @@ if (isPlain && isEnglish && keptRun.read() === null && !isPastOpening()) {
   const arrange = (size: Size) =>
     picture
       ?.querySelector('.stage-main')
-      ?.setAttribute('class', `stage-main ${gridClasses(size)} detail-none view-logs`);
+      ?.setAttribute('class', `stage-main ${gridClasses(size)} detail-none view-logs opening`);
   const size = measure();
   picture?.firstElementChild?.classList.add(layoutFor(size), ...(isLow(size) ? ['low'] : []));
   arrange(size);

@@ -95,7 +95,7 @@ async function draw(): Promise<string> {
   const shown = showing(sentenceOf(viewModel), viewModel);
   return markupOf(html`<div slot="first-picture" class="unconfirmed"><div class="page stage whole story">
     <section class="bar title-row" aria-label="Tools">${scenarioTitle(props)}</section>
-    <main class="stage-main stage-grid grid-wide roomy detail-none view-logs">
+    <main class="stage-main stage-grid grid-wide roomy detail-none view-logs opening">
       <div class="stage-footer">${mainControls(props)}${starting}<div class="timeline-row"></div></div>
       <div class="stage-cells" role="img" aria-label="A cluster of ${frame.servers.length} servers">${inAllShapes('cluster', shown)}${inAllShapes('logs', shown)}</div>
       ${stageText(sentenceOf(viewModel))}

@@ -16,13 +16,15 @@ import type { CaseName, CaseObstacle, FiveReads, ReadCase, ReadColumn } from './
 export const HEADINGS: Readonly<Record<CaseName, string>> = {
   follower: translatable('Follower cut off'),
   replaced: translatable('Leader replaced'),
-  frozen: translatable('Frozen leader replaced'),
+  frozen: translatable('Leader frozen'),
 };
 
 export const DESCRIPTIONS: Readonly<Record<CaseName, string>> = {
   follower: translatable('A follower misses a new write, and a client asks that follower.'),
   replaced: translatable('A new leader commits a write, and a client asks the old one.'),
-  frozen: translatable('The same, but the old leader and its clock stood still meanwhile.'),
+  frozen: translatable(
+    'The leader and its clock stand still while it is replaced, and a client then asks it.',
+  ),
 };
 
 export const OBSTACLES: Readonly<Record<CaseObstacle, string>> = {

@@ -98,7 +98,7 @@ function staleValues({ outcome, missed }: ReadRow['read']): string[] {
   return values.map((value) => (value === null ? '–' : shortened(value, LONGEST_VALUE)));
 }
 
-/** The lanes are a button that opens the sequence diagram. A narrow panel has only its icon. */
+/** A button over the lanes opens the sequence diagram. A narrow panel has only its icon. */
 function messages(way: Way, reads: FiveReads, { viewModel, state, dispatch }: ReadsProps): unknown {
   const chosen = chosenCase(state);
   const column = columnOf(reads, chosen);
@@ -106,7 +106,8 @@ function messages(way: Way, reads: FiveReads, { viewModel, state, dispatch }: Re
   if (!column || !row) return nothing;
   const { question, rows } = column;
   const isPlayed = reads.played?.way === way && reads.played.readCase === chosen;
-  return html`<button type="button" class=${classes('read-messages', verdictOf(row.read), isPlayed && 'played')} aria-label=${t('Show the messages: #', t(WAYS_TO_READ[way].name))} title=${t('Show its messages')}
-    @click=${() => dispatch({ type: 'sceneChanged', changes: { messagesOf: way } })}>
-    ${laneNames(row.read, question, isNewClient(viewModel.frame, question.client) ? t('client') : question.client)}<span class="course">${readCourse(row, question, axisUs(rows.map(({ read }) => read)))}</span>${SEQUENCE_ICON}</button>`;
+  return html`<div class=${classes('read-messages', verdictOf(row.read), isPlayed && 'played')}>
+    ${laneNames(row.read, question, isNewClient(viewModel.frame, question.client) ? t('client') : question.client)}<span class="course">${readCourse(row, question, axisUs(rows.map(({ read }) => read)))}</span>
+    <button type="button" aria-label=${t('Show the messages: #', t(WAYS_TO_READ[way].name))} title=${t('Show its messages')}
+      @click=${() => dispatch({ type: 'sceneChanged', changes: { messagesOf: way } })}>${SEQUENCE_ICON}</button></div>`;
 }

@@ -15,9 +15,9 @@ import { endOf, withTypedMoves } from '../moves/typed/append.ts';
 import { movesFor } from '../moves/typed/from-commands.ts';
 import type { Move } from '../moves/typed/kinds.ts';
 import { type Action, type MoveAction, problem } from '../state/actions.ts';
+import { opensForMoves } from '../state/column.ts';
 import type { Change } from '../state/history/history.ts';
-import { isSmall } from '../state/page-shape.ts';
-import { hasTask, slots } from '../state/slots.ts';
+import { slots } from '../state/slots.ts';
 import { stagePanelOf, UNDO_SWITCHING_ON } from '../state/state.ts';
 import type { Run } from './run.ts';
 import type { Store } from './store.ts';
@@ -129,19 +129,13 @@ export class MoveByMove {
     let change: Change = UNDO_SWITCHING_ON;
     if (moves.length > 0) change = { kind: 'command', label: label ?? this.#labelOf(moves) };
     const beforeUs = isMoveByMove(run.scenario) && scene.playing ? run.scenario.endUs : scene.atUs;
-    const opensColumn = !isMoveByMove(run.scenario) && this.#hasRoomForColumn();
+    const opensColumn = !isMoveByMove(run.scenario) && opensForMoves(this.#store.state);
     run.adopt(session, (text) => run.recorder.moveMade(text, change, beforeUs));
     // Another session resets the question of *Compare reads*, which is part of the mode.
     this.#store.apply({
       type: 'sceneChanged',
       changes: { mode: scene.mode, playing: session.atUs() < endUs, ...(opensColumn && { hasFlow: true }) },
     });
-  }
-
-  /** On a small page the column would cover the logs. A task and a talk open it only on request. */
-  #hasRoomForColumn(): boolean {
-    const { state } = this.#store;
-    return !isSmall(state.page) && !hasTask(state) && !state.scene.isPresenting;
   }
 
   /** The engine replays the whole past, which can be minutes long. */

@@ -3,6 +3,7 @@
 import type { Scenario } from '../../generated/engine.ts';
 import type { Scene } from '../scene/scene.ts';
 import { hasDrawer, screenOf } from '../scene/screen.ts';
+import { isSmall } from './page-shape.ts';
 import { hasTask } from './slots.ts';
 import type { State } from './state.ts';
 
@@ -31,3 +32,7 @@ export function offersEvents(scenario: Scenario, state: State): boolean {
 
 export const hasEventColumn = (scenario: Scenario, state: State): boolean =>
   offersEvents(scenario, state) && wantsList(state);
+
+/** Whether *Move by move* opens the column. On a small page it would cover the logs, and a task and a talk open it only on request. */
+export const opensForMoves = (state: State): boolean =>
+  !isSmall(state.page) && !hasTask(state) && !state.scene.isPresenting;

@@ -90,7 +90,12 @@ test('at 1366×650, the pictures, the current move, the main line and the contro
 test('at 568×320, Explain leaves the cluster its room', async ({ page }) => {
   await openBoard(page, 568, 320);
   await button(page, 'Explain').click();
-  await expect(heal(page)).toBeInViewport();
+  await expect(
+    list(page)
+      .getByRole('row', { name: /append no-op, x=3/ })
+      .getByRole('gridcell')
+      .first(),
+  ).toBeInViewport();
   const box = await page.locator('svg.cluster').boundingBox();
   expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThan(150);
 });

@@ -101,7 +101,7 @@ test('the next moves leave room for the list of speeds', async ({ page }) => {
 
 test('the Tab key reaches Write before the picture', async ({ page }) => {
   await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=500ms');
-  await page.getByRole('button', { name: 'Rules', exact: true }).press('Tab');
+  await page.getByRole('button', { name: 'Explain', exact: true }).press('Tab');
   await expect(control(page, 'write')).toBeFocused();
 });
 

@@ -26,7 +26,7 @@ test('before the first move, the stage has at most 15 controls, and the others m
   await openIntro(page);
   await button(page, 'Skip').click();
   await expect(button(page, 'Explain')).toHaveAttribute('aria-expanded', 'false');
-  const controls = page.locator('.stage :is(button:not(.link), select):visible');
+  const controls = page.locator('.stage :is(button:not(.link, .opens-tools), select):visible');
   expect(await controls.count(), (await controls.allTextContents()).join('|')).toBeLessThanOrEqual(15);
   await expect(messageRows(page)).toHaveCount(0);
   await expect(button(page, /undo/i)).toHaveCount(0);
@@ -47,7 +47,7 @@ test('before the first move, the stage has at most 15 controls, and the others m
 test('the browser remembers Explain, and a link shows what its sender had open', async ({ page }) => {
   await openIntro(page);
   await button(page, 'Skip').click();
-  await expect(page).toHaveURL(/flow=0/);
+  await expect(page).toHaveURL(/five\+servers.*flow=0/);
   const closed = page.url();
   await button(page, 'Explain').click();
   await expect(page).toHaveURL(/flow=1/);

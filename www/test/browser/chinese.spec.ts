@@ -114,9 +114,9 @@ test('the links of Compare reads are marked as English', async ({ page }) => {
   await page.goto('./');
   await control(page, 'skip').click();
   await control(page, 'reads').click();
-  await expect(page.locator('.read-more a')).toHaveCount(5);
+  await expect(page.locator('.read-table th a')).toHaveCount(5);
   const marks = await page
-    .locator('.read-more a')
+    .locator('.read-table th a')
     .evaluateAll((links) => links.map((link) => getComputedStyle(link, '::after').content));
   expect(marks).toEqual(Array(5).fill('"EN"'));
 });

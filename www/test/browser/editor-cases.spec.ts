@@ -104,7 +104,7 @@ test('a click forks a story, and a post and a link show both cases @long', async
   await fresh.close();
 });
 
-test('clicks and “Play from here” go to the chosen case, and the stage offers the other', async ({
+test('clicks and “Play from here” go to the chosen case, and the stage offers the other @slow', async ({
   page,
 }) => {
   await openEditor(page);

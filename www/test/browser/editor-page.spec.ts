@@ -102,7 +102,7 @@ test('the cursor is the playhead, and undo takes back one line or click at a tim
   await expect(sentence(page)).toHaveText('A crashes.');
 });
 
-test('a draft outlasts an example, a link, Back and a second tab, even while it is invalid', async ({
+test('a draft outlasts an example, a link, Back and a second tab, even while it is invalid @slow', async ({
   page,
   context,
 }) => {
@@ -126,7 +126,7 @@ test('a draft outlasts an example, a link, Back and a second tab, even while it 
   await expect(other.locator('.draft')).toHaveText([/^Other/, /^Mine/]);
 });
 
-freshTest('without storage the editor says so, and a reload still keeps the text', async ({ page }) => {
+freshTest('without storage the editor says so, and a reload still keeps the text @slow', async ({ page }) => {
   await page.addInitScript(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException('', 'QuotaExceededError');
@@ -180,7 +180,7 @@ test('a pasted link opens as a draft, unless it is part of a line or damaged', a
   await expect(page.locator('.draft').first()).toHaveText(/^Linked/);
 });
 
-test('neither undo nor text that is typed over everything changes another draft', async ({ page }) => {
+test('neither undo nor text that is typed over everything changes another draft @slow', async ({ page }) => {
   await openEditor(page, '=split-vote');
   const example = await textOf(page);
   await textField(page).press('ControlOrMeta+End');
@@ -222,7 +222,7 @@ test('the Escape that ends an input method in Safari leaves a prompt open', asyn
   await expect(field).toBeHidden();
 });
 
-test('an input method and the keyboard write a figure on a phone', async ({ page, context }) => {
+test('an input method and the keyboard write a figure on a phone @slow', async ({ page, context }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openEditor(page);
   await press(page, 'Text');
@@ -271,7 +271,10 @@ test('a phone shows the whole picture or the text, with the sentence, Next and t
   }
 });
 
-test('on a phone, taps make a split vote, a stale read and a lost election', async ({ browser, baseURL }) => {
+test('on a phone, taps make a split vote, a stale read and a lost election @slow', async ({
+  browser,
+  baseURL,
+}) => {
   const page = await browser.newPage({
     viewport: { width: 390, height: 844 },
     hasTouch: true,
@@ -391,7 +394,7 @@ function missing(texts: readonly string[], others: readonly string[]): string[] 
   return texts.filter((text) => !all.includes(text.replace(/\s/g, '')));
 }
 
-freshTest('the playground as one file has the editor', async ({ page }) => {
+freshTest('the playground as one file has the editor @slow', async ({ page }) => {
   await page.goto(`${pathToFileURL(`${SITE}/raft-playground.html`)}#raft+1/leader+S1/view=stage`);
   await press(page, 'Stage options', 'Edit this run', 'Crash…', 'S2');
   await expectText(page).toContain('crash S2');
@@ -438,7 +441,7 @@ test('the editor, the embed and the file of an example show the same @slow', asy
 
 // As in walks.long.test.ts, but CodeMirror needs a browser.
 for (let seed = 0; seed < Number(process.env.SWEEP ?? 1); seed += 1)
-  test(`after random clicks a reload shows the same, and undo leads back to the start: seed ${seed}`, async ({
+  test(`after random clicks a reload shows the same, and undo leads back to the start: seed ${seed} @slow`, async ({
     page,
   }) => {
     test.slow();

@@ -132,7 +132,7 @@ test('Tab leaves the editor if there is no suggestion', async ({ page }) => {
   await expect(editor).not.toBeFocused();
 });
 
-test('a command of the reader appears in the text, highlighted, without moving the cursor', async ({
+test('a command of the reader appears in the text, highlighted, without moving the cursor @slow', async ({
   page,
 }) => {
   await open(page);
@@ -179,31 +179,34 @@ test('a text in other spellings runs as it is, and a key formats it', async ({ p
   await expect(editor).toContainText('crash s1,S2');
 });
 
-freshTest('undo in the editor removes edits, and undo on the page removes commands', async ({ page }) => {
-  await page.clock.install();
-  await open(page);
-  await runText(page, 'raft 1\nservers 3\n');
-  const editor = await openEditor(page);
-  await editor.press('ControlOrMeta+End');
-  await page.keyboard.type('@1s heal');
-  await runs(page);
-  await server(page, /^S2, /).click();
-  await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(editor).toContainText('crash S2');
-  await editor.focus();
-  // After a pause in typing, the text without the edit would run, and the page would undo that instead of the command.
-  await page.clock.pauseAt(Date.now() + 600_000);
-  await page.keyboard.press('ControlOrMeta+z');
-  await expect(editor).not.toContainText('heal');
-  await expect(editor).toContainText('crash S2');
-  await page.keyboard.press('ControlOrMeta+Shift+Z');
-  await expect(editor).toContainText('heal');
-  await page.clock.resume();
-  await runs(page);
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('z');
-  await expect(editor).not.toContainText('crash S2');
-});
+freshTest(
+  'undo in the editor removes edits, and undo on the page removes commands @slow',
+  async ({ page }) => {
+    await page.clock.install();
+    await open(page);
+    await runText(page, 'raft 1\nservers 3\n');
+    const editor = await openEditor(page);
+    await editor.press('ControlOrMeta+End');
+    await page.keyboard.type('@1s heal');
+    await runs(page);
+    await server(page, /^S2, /).click();
+    await page.getByRole('button', { name: 'Crash', exact: true }).click();
+    await expect(editor).toContainText('crash S2');
+    await editor.focus();
+    // After a pause in typing, the text without the edit would run, and the page would undo that instead of the command.
+    await page.clock.pauseAt(Date.now() + 600_000);
+    await page.keyboard.press('ControlOrMeta+z');
+    await expect(editor).not.toContainText('heal');
+    await expect(editor).toContainText('crash S2');
+    await page.keyboard.press('ControlOrMeta+Shift+Z');
+    await expect(editor).toContainText('heal');
+    await page.clock.resume();
+    await runs(page);
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('z');
+    await expect(editor).not.toContainText('crash S2');
+  },
+);
 
 test('a click or a key on the time of a line moves the playhead there, and past lines are marked', async ({
   page,

@@ -141,7 +141,7 @@ const addElement = (page: Page, attributes: Record<string, string>, text = '') =
     [attributes, text] as const,
   );
 
-freshTest('commands cause events at once, and playback leaves out no event', async ({ page }) => {
+freshTest('commands cause events at once, and playback leaves out no event @slow', async ({ page }) => {
   const { empty, close } = await hosts();
   const events = await recordEvents(page);
   await page.goto(empty);
@@ -388,7 +388,7 @@ test('Share leads to the playground, not to the page around the element', async 
   close();
 });
 
-test('calls wait for a seek that goes on in slices', async ({ page }) => {
+test('calls wait for a seek that goes on in slices @slow', async ({ page }) => {
   const { empty, close } = await hosts();
   await page.goto(empty);
   const seen = await page.evaluate(async () => {

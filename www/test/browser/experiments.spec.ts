@@ -42,7 +42,7 @@ test('a reader chooses a question, changes one thing and opens the worst run @lo
   await expect(page.getByRole('group', { name: 'Cluster' })).toBeVisible();
 });
 
-test('a link shows the same numbers, with and without workers', async ({ page, context }) => {
+test('a link shows the same numbers, with and without workers @slow', async ({ page, context }) => {
   await page.goto('./?experiments');
   await runSmall(page);
   const numbers = await page.getByRole('table').innerText();

@@ -149,7 +149,7 @@ test('a picture can have fixed light or dark colours @slow', async ({ page, brow
   await viewer.context().close();
 });
 
-test('the pictures have the names of the servers', async ({ page }) => {
+test('the pictures have the names of the servers @slow', async ({ page }) => {
   await open(page, 'leader-crash');
   await runText(page, 'servers Athens Byzantium Cy\n@0ms timeout Athens\n@90ms C1 put x=1\n@200ms end');
   await page.keyboard.press('End');
@@ -162,7 +162,7 @@ test('the pictures have the names of the servers', async ({ page }) => {
   }
 });
 
-test('the animated cluster moves without scripts, but not if the viewer prefers reduced motion', async ({
+test('the animated cluster moves without scripts, but not if the viewer prefers reduced motion @slow', async ({
   page,
   browser,
 }) => {
@@ -214,7 +214,7 @@ test.describe('without a policy that would hide that a script could run', () => 
   });
 });
 
-test('the trace and the history can be saved as JSON Lines with the keyboard', async ({ page }) => {
+test('the trace and the history can be saved as JSON Lines with the keyboard @slow', async ({ page }) => {
   await open(page, 'leader-crash');
   await page.keyboard.press('End');
   await page.keyboard.press('x');

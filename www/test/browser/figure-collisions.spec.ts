@@ -72,7 +72,7 @@ const coveredByNotes = (page: Page): Promise<string[]> =>
 
 for (const [n, file] of sample(
   readdirSync(FOLDER).filter((name) => name.endsWith('.raft')),
-  4,
+  8,
 ).entries())
   test(`the figure ${file}`, async ({ page }) => {
     await page.goto('./?embed');

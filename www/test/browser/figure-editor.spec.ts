@@ -64,7 +64,7 @@ test.describe('from a first visit, clicks make', () => {
     await expect(figure.locator('.logs, .figure-sentence')).toHaveCount(0);
   });
 
-  test('a broken link between node 1 and node 3', async ({ page }) => {
+  test('a broken link between node 1 and node 3 @slow', async ({ page }) => {
     const words = 'The switch drops traffic between node 1 and node 3.';
     await startCluster(page);
     await leader(page).waitFor();
@@ -107,7 +107,7 @@ test.describe('from a first visit, clicks make', () => {
   });
 });
 
-test('the link of a figure opens it for editing again, with each playback', async ({ page }) => {
+test('the link of a figure opens it for editing again, with each playback @slow', async ({ page }) => {
   await openEditor(page, ELECTION);
   await press(page, 'Options', 'Crash', 'Write', 'Split');
   await page.getByRole('slider', { name: 'Start' }).press('ArrowRight');
@@ -170,7 +170,7 @@ test('the editor names a slider that it does not offer itself, and the way to a 
   await expect(page.getByText('For a GIF, choose another playback')).toBeVisible();
 });
 
-test('a GIF plays the clip, can be cancelled, and is refused if it is too long', async ({ page }) => {
+test('a GIF plays the clip, can be cancelled, and is refused if it is too long @slow', async ({ page }) => {
   await openEditor(page, `${ELECTION}/clip=100ms..2s/speed=0.02`);
   const endAt = async (ms: string) => {
     await press(page, 'Close');

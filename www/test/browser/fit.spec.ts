@@ -177,7 +177,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   yield 'the name of a variation';
 }
 
-for (const [width, height] of sample(SIZES, 4)) {
+for (const [width, height] of sample(SIZES, 8)) {
   test(`everything fits at ${width}×${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page);

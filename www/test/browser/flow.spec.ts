@@ -29,6 +29,7 @@ test.describe('a first visit', () => {
     await button(page, 'Skip').click();
     await button(page, 'Crash S3').click();
     await seek(page, 1200);
+    await button(page, 'See the messages').click();
     await expect(row(page, /term [2-9]: append no-op.*committed/)).toBeInViewport({ ratio: 0.99 });
     await expect(row(page, /^1. Crash the leader, S3. S. takes over/)).toBeInViewport({ ratio: 0.99 });
 

@@ -167,7 +167,9 @@ freshTest.describe('in a Chinese browser', () => {
   });
 });
 
-test('each kind of content is one click from its topic, on a laptop and on a phone', async ({ page }) => {
+test('each kind of content is one click from its topic, on a laptop and on a phone @slow', async ({
+  page,
+}) => {
   for (const width of [1366, 390]) {
     await page.setViewportSize({ width, height: 768 });
     for (const url of [

@@ -68,7 +68,7 @@ test('a link can carry a program that the servers run, and only then the page lo
   await expect.poll(() => hash(page)).toContain('/program/function+ElectionTimeout');
 });
 
-test('a program that never ends is refused with its function, as a link and on Write Raft', async ({
+test('a program that never ends is refused with its function, as a link and on Write Raft @slow', async ({
   page,
   context,
 }) => {

@@ -26,7 +26,7 @@ test('Copy gives a block’s text or its commands, and selects them if the brows
   expect(await page.evaluate(() => String(getSelection()))).toBe('raft run leader-crash');
 });
 
-test('a step’s figure opens at its result, and a thumbnail opens in the editor', async ({ page }) => {
+test('a step’s figure opens at its result, and a thumbnail opens in the editor @slow', async ({ page }) => {
   await page.goto('./docs/steps.html#leader');
   const figure = page.locator('#fig-1');
   await expect(figure.locator('[slot=first-picture]')).toHaveCount(0);

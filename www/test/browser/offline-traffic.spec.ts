@@ -125,7 +125,7 @@ test('the download waits for Retry-After, even in a restarted worker, and can be
   expectProblems(page);
 });
 
-test('the button shows progress, continues after a 429, and removes the download', async ({ page }) => {
+test('the button shows progress, continues after a 429, and removes the download @slow', async ({ page }) => {
   await openManual(page);
   refuseAll('2');
   await download(page);

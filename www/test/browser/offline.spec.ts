@@ -80,7 +80,7 @@ test.describe('after one visit', () => {
     });
   });
 
-  test('a reader has only the stage, Learn and the pages that they visited', async ({ page }) => {
+  test('a reader has only the stage, Learn and the pages that they visited @slow', async ({ page }) => {
     const served: string[] = [];
     const { address, close } = await serve(SITE, '0', strict, (path) => void served.push(path));
     await page.goto(`${address}?break`);
@@ -160,7 +160,7 @@ test.describe('after one visit', () => {
       expectProblems(page);
     });
 
-  test('failed requests leave no page blank', async ({ page }) => {
+  test('failed requests leave no page blank @slow', async ({ page }) => {
     const site = await visitOnce(page);
     await test.step('the stored page opens if the server hangs or fails', async () => {
       const faults: RequestListener[] = [

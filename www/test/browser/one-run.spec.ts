@@ -22,7 +22,7 @@ const results = (page: Page): Promise<string[]> =>
       lines.map((one) => `${one.textContent.replace(/\s*#.*/, '')}: ${one.getAttribute('data-outcome')}`),
     );
 
-test('the first experiment becomes steps, which are edited, played on and passed on', async ({
+test('the first experiment becomes steps, which are edited, played on and passed on @slow', async ({
   page,
   browser,
 }) => {

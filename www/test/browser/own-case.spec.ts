@@ -166,7 +166,7 @@ test('one click leads there from Scenarios, the questions, the search, an answer
   }
 });
 
-test('a reload, Back, the editor and Play keep the switch and the moves', async ({ page }) => {
+test('a reload, Back, the editor and Play keep the switch and the moves @slow', async ({ page }) => {
   async function expectKept(): Promise<void> {
     await expect(moveSwitch(page)).toBeChecked();
     await expect(page.locator('.stage-flow')).toContainText(/Write x=1.*Crash the leader, S1/s);
@@ -206,7 +206,7 @@ test('a released case continues on the stage, with another size and other rules'
 });
 
 freshTest(
-  'in panels, the focus and newly opened moves stay in the window, and Escape returns to the server',
+  'in panels, the focus and newly opened moves stay in the window, and Escape returns to the server @slow',
   async ({ page }) => {
     for (const [width, height] of [
       [1366, 768],

@@ -92,7 +92,7 @@ test('a note leads to its line, and a wrong line stays in sight while the reader
   await expect(line(page, 'null.term')).toBeInViewport();
 });
 
-test('a broken rule leads to the code, to the whole run, and to a link', async ({ page }) => {
+test('a broken rule leads to the code, to the whole run, and to a link @slow', async ({ page }) => {
   await page.goto('./?own');
   await page.getByRole('button', { name: 'One vote a term' }).click();
   await page.getByRole('button', { name: 'Show a solution' }).click();

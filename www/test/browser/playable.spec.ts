@@ -25,7 +25,7 @@ async function copied(page: Page, format: string, home: string): Promise<string>
 
 for (const [format, run, tag] of [
   ['HTML', TIMED, ''],
-  ['Markdown', MOVES, ''],
+  ['Markdown', MOVES, ' @slow'],
   ['iframe', MOVES, ' @slow'],
 ] as const)
   freshTest(`in the ${format} embed, a reader crashes the leader and returns${tag}`, async ({ page }) => {

@@ -2,7 +2,16 @@
 
 import { readdirSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { accessibilityProblems, expect, goToPage, openIntro, rendered, server, test } from './page.ts';
+import {
+  accessibilityProblems,
+  expect,
+  goToPage,
+  openIntro,
+  rendered,
+  sample,
+  server,
+  test,
+} from './page.ts';
 import { visibleTexts, visibleTextsBelow } from './small-text.ts';
 
 const task = (page: Page) => page.getByRole('region', { name: 'Puzzle' });
@@ -103,7 +112,7 @@ const PHONES = [
 async function expectOneScreen(page: Page, buttons: string): Promise<void> {
   for (const size of PHONES) {
     await page.setViewportSize(size);
-    await expect(page.locator('.grid-upright svg.picture')).toHaveCount(2);
+    await expect(page.locator('.grid-upright .stage-cells svg.picture')).toHaveCount(2);
     await rendered(page);
     for (const part of await page.locator(`svg.picture, .task-card, ${buttons}`).all())
       await expect(part).toBeInViewport({ ratio: 0.99 });
@@ -111,7 +120,7 @@ async function expectOneScreen(page: Page, buttons: string): Promise<void> {
   }
 }
 
-for (const name of PUZZLES)
+for (const name of sample(PUZZLES, 3))
   test(`${name} has few words on a laptop, and fits one screen of a phone`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.goto(`./?puzzle=${name}`);

@@ -123,7 +123,7 @@ freshTest('the largest answer loads at most 35 kB', async ({ page }) => {
   expect(bytes).toBeLessThanOrEqual(35_000);
 });
 
-test('answers fit a phone with their captions and without scripts', async ({ browser, baseURL }) => {
+test('answers fit a phone with their captions and without scripts @slow', async ({ browser, baseURL }) => {
   const page = await browser.newPage({ javaScriptEnabled: false, viewport: { width: 390, height: 844 } });
   for (const { slug, story } of sample(ANSWERS, 6)) {
     await page.goto(`${baseURL}questions/${slug}.html`);

@@ -87,7 +87,7 @@ const PLACES: [name: string, url: string, act: typeof move, share: string][] = [
 ];
 
 for (const [n, [seed, [name, url, act, share]]] of sample([...PLACES.entries()], 4).entries())
-  freshTest(`a random walk on ${name} shares what the screen shows`, async ({ page, context }) => {
+  freshTest(`a random walk on ${name} shares what the screen shows @slow`, async ({ page, context }) => {
     const pick = picker(seed);
     // Only a second round finds a dialog that keeps its old content, so the first place has one.
     const rounds = process.env.SWEEP ? 6 : n === 0 ? 2 : 1;

@@ -75,7 +75,7 @@ async function expectAnswered(page: Page, question: string, ...texts: RegExp[]):
 }
 
 for (const { question, servers = 3, rules, clicks, answer, rule } of inTurn(CASES, 0))
-  freshTest(`a case answers “${question}”`, async ({ page }) => {
+  freshTest(`a case answers “${question}” @slow`, async ({ page }) => {
     await page.goto(`./${OWN_CASE_URL}`);
     await chooseSize(page, servers);
     if (rules) {

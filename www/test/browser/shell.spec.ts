@@ -58,7 +58,7 @@ test('every page has the same bar, which is a menu on a phone, and a frame has n
   await expect(page.locator('.site-bar')).toHaveCount(0);
 });
 
-test('Back and Forward lead through the stage, lessons and other pages, and keep the run and the drawer', async ({
+test('Back and Forward lead through the stage, lessons and other pages, and keep the run and the drawer @slow', async ({
   page,
 }) => {
   const crashed = server(page, /^S2, .*crashed/);
@@ -94,7 +94,7 @@ test('Back and Forward lead through the stage, lessons and other pages, and keep
   await expect(scenarioTitle(page)).toHaveText('A split vote, resolved in the next term');
 });
 
-test('Play returns to the run after each of the other pages', async ({ page }) => {
+test('Play returns to the run after each of the other pages @slow', async ({ page }) => {
   await page.route('**/raft_worker_wasm_bg*', () => {}); // no search needs to run
   await page.goto('./');
   for (const name of ['Skip', 'Crash S3']) await page.getByRole('button', { name, exact: true }).click();

@@ -21,7 +21,7 @@ async function expectRestored(page: Page, check: (page: Page) => Promise<void>):
   await receiver.close();
 }
 
-test('Break Raft restores the comparison, the sender’s scenario, and that no rule is off', async ({
+test('Break Raft restores the comparison, the sender’s scenario, and that no rule is off @slow', async ({
   page,
 }) => {
   await page.goto('./?break=one-vote&shortest');
@@ -40,7 +40,7 @@ test('Break Raft restores the comparison, the sender’s scenario, and that no r
   await expect(page.getByRole('switch', { checked: false })).toHaveCount(0);
 });
 
-test('a challenge keeps the attempt and the hints across a reload', async ({ page }) => {
+test('a challenge keeps the attempt and the hints across a reload @slow', async ({ page }) => {
   await page.goto('./?break=votes-of-this-term&challenge=2');
   await button(page, 'Hint').click();
   await button(page, /^Crash/).click();
@@ -59,7 +59,7 @@ test('an experiment restores the kind of chart', async ({ page }) => {
   await expectRestored(page, (tab) => pressed(tab, name));
 });
 
-test('Write Raft restores the picture, the moment of a run, and the solution of a stage', async ({
+test('Write Raft restores the picture, the moment of a run, and the solution of a stage @slow', async ({
   page,
 }) => {
   test.slow();

@@ -10,7 +10,7 @@ import {
   server,
   test,
 } from './page.ts';
-import { smallTexts, visibleTextsBelow } from './small-text.ts';
+import { smallTexts } from './small-text.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -80,7 +80,7 @@ test('a drag or a held key is one change of a timeout, and the timeline shows th
   const undo = button(page, /^Undo/);
   await expect(panel).toBeFocused();
   await expect(page.locator('.run-timeline .time-left.reset')).toHaveCount(4); // one for each follower
-  expect([...(await accessibilityProblems(page)), ...(await visibleTextsBelow(page, 14))]).toEqual([]);
+  expect([...(await accessibilityProblems(page)), ...(await smallTexts(page))]).toEqual([]);
   const {
     x = 0,
     y = 0,

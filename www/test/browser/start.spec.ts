@@ -32,7 +32,7 @@ for (const [path, width, colorScheme] of sample(
     ['start/zh/', 390, 'light'],
     ['start/zh/', 1280, 'dark'],
   ] as const,
-  2,
+  4,
 ))
   freshTest(
     `the article at ${path} loads without moving, is accessible and prints, at ${width} px`,
@@ -83,7 +83,7 @@ for (const [path, width, colorScheme] of sample(
   );
 
 freshTest(
-  'figures print before the engine loads, and a button acts on one that is playing',
+  'figures print before the engine loads, and a button acts on one that is playing @slow',
   async ({ page }) => {
     await page.emulateMedia({ media: 'print', reducedMotion: 'no-preference' });
     const release = await hold(page, /\/engine-/);

@@ -36,7 +36,10 @@ async function rescue(page: Page): Promise<string> {
   return (await download).path();
 }
 
-test('each tab reloads its own program, or says that it is another tab’s', async ({ page, context }) => {
+test('each tab reloads its own program, or says that it is another tab’s @slow', async ({
+  page,
+  context,
+}) => {
   const other = await context.newPage();
   await Promise.all([page.goto('./?own'), other.goto('./?own')]);
   await expect(code(other)).toBeVisible();
@@ -83,7 +86,7 @@ test('migrates, and keeps an edit although the tab closes before IndexedDB has i
   expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject(items);
 });
 
-test('with a full store, a program survives a reload and opens from its download', async ({
+test('with a full store, a program survives a reload and opens from its download @slow', async ({
   page,
   context,
 }) => {
@@ -117,7 +120,7 @@ test('with a full store, a trace opens from its download', async ({ page }) => {
   await expect(page.getByText('No rule broken in this run')).toBeVisible();
 });
 
-test('with a full store, lesson results open from their download', async ({ page }) => {
+test('with a full store, lesson results open from their download @slow', async ({ page }) => {
   await openWithFullStore(page, './?lesson=01-consensus');
   await page.locator('.stage-progress button').last().click();
   await expect(page.getByRole('button', { name: /still ahead/ })).toHaveCount(0);

@@ -40,7 +40,7 @@ freshTest('a student hands in although the browser blocks all storage', async ({
 });
 
 freshTest(
-  'a puzzle waits for the code of homework, and the first answer requests persistence',
+  'a puzzle waits for the code of homework, and the first answer requests persistence @slow',
   async ({ page }) => {
     await page.addInitScript(() => {
       navigator.storage.persist = async () =>

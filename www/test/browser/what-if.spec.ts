@@ -182,7 +182,7 @@ for (const [place, url] of sample(
   }),
   2,
 ))
-  freshTest(`a random walk on ${place} loses no variation`, async ({ page, context, browser }) => {
+  freshTest(`a random walk on ${place} loses no variation @slow`, async ({ page, context, browser }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const pick = picker(url.length);
     await page.goto(url);

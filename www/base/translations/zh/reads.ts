@@ -14,7 +14,7 @@ export const READ_LABELS = {
   Now: '现在',
   'Follower cut off': 'Follower 被隔离',
   'Leader replaced': 'Leader 被取代',
-  'Frozen leader replaced': 'Leader 冻结后被取代',
+  'Leader frozen': 'Leader 被冻结',
   'A follower misses a new write, and a client asks that follower.':
     '一个 Follower 错过了新的写入，客户端向它读取。',
   'A new leader commits a write, and a client asks the old one.':

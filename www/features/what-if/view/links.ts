@@ -13,7 +13,7 @@ import { isOwnPage, websiteOf } from '../../../stage/panels/website.ts';
 import { NAMES } from '../../../stage/scene/figure-formats.ts';
 import { TIME } from '../../../stage/scene/formats.ts';
 import { joinUrl, type SceneLink, urlOf } from '../../../stage/scene/url.ts';
-import { isSmall } from '../../../stage/state/page-shape.ts';
+import { opensForMoves } from '../../../stage/state/column.ts';
 import type { State } from '../../../stage/state/state.ts';
 import type { CutStory } from '../cut-story.ts';
 import { runOfStory, timeOfPanel, withoutIdleFork } from '../story-to-run.ts';
@@ -43,7 +43,7 @@ export async function stageLink(
     view: 'stage',
     at: TIME.write(atUs),
     play: '0',
-    flow: isMoveByMove(scenario) && !isSmall(state.page) ? '1' : '0', // as after turning *Move by move* on
+    flow: isMoveByMove(scenario) && opensForMoves(state) ? '1' : '0',
     clientnames: scene.names ? NAMES.write(scene.names) : undefined,
     lang: scene.lang ?? undefined,
   });

@@ -7,11 +7,12 @@ import { minStageLogsHeight } from '../../../diagrams/logs/stage-logs.ts';
 import type { Size } from '../../../diagrams/types.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import { drawerOf } from '../../scene/screen.ts';
+import { isTerse } from '../../state/flow.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import { hasTask } from '../../state/slots.ts';
 import type { PageProps } from '../card.ts';
 import type { GridPlan } from './grid-plan.ts';
-import { FEW, reduced } from './picture.ts';
+import { FEW, reduced, zoomOf } from './picture.ts';
 import { type Shapes, STORY_SHAPES, sizeFor } from './shapes.ts';
 
 /** The smallest text of a diagram has 11 px. At these zooms it has 14 px, and 12 px. */
@@ -80,7 +81,8 @@ function clusterSize({ viewModel: { frame, ui }, state }: PageProps, { arrangeme
   const { zoom } = centredIn(area, PHONE_CLUSTER);
   if (arrangement === 'upright' && zoom >= LEAST_ZOOM && zoom < LAPTOP_ZOOM) return reduced(area, zoom);
   // Above the drawer, the cluster gives up details rather than the size of its text.
-  const least = arrangement === 'wide' && drawerOf(state) !== 'none' ? PHONE_ZOOM : 1;
+  let least = drawerOf(state) === 'none' ? zoomOf(area, state) : PHONE_ZOOM;
+  if (arrangement !== 'wide') least = 1;
   return reduced(area, zoomFor(area, drawnCount(frame) > FEW ? CLUSTER.many : CLUSTER.few, least));
 }
 
@@ -93,15 +95,17 @@ function logsSize(props: PageProps, plan: GridPlan): Size {
 }
 
 /** Beside the column or a card, the logs lose entries and stay readable. */
-function logsZoom(
-  { viewModel: { ui }, state }: PageProps,
-  { arrangement, detail, hasColumn }: GridPlan,
-): number {
+function logsZoom({ viewModel, state }: PageProps, { arrangement, detail, hasColumn }: GridPlan): number {
+  const { ui } = viewModel;
   const { width, height } = ui.size.logs;
   if (arrangement === 'wide') {
     const kept = hasColumn || detail !== null ? LOGS_WIDTH.besideColumn : LOGS_WIDTH.alone;
     const enlarged = Math.min(width / kept, height / STACKED_LOGS);
-    return Math.max(enlarged, clamp(width / NARROWEST_LOGS, PHONE_ZOOM, LAPTOP_ZOOM));
+    const isForProjector = isTerse(viewModel, state) || showsOnlyOpening(viewModel, state);
+    const least = isForProjector
+      ? zoomOf(ui.size.cluster, state)
+      : clamp(width / NARROWEST_LOGS, PHONE_ZOOM, LAPTOP_ZOOM);
+    return Math.max(enlarged, least);
   }
   const isLow = arrangement === 'sideways' || height < STACKED_LOGS * PHONE_ZOOM;
   return Math.max(isLow ? 1 : PHONE_ZOOM, state.page.width / UNSCALED_WIDTH[arrangement]);

@@ -36,6 +36,8 @@ export function gridAttributes({ viewModel, state }: PageProps, plan: GridPlan):
       `${gridClasses(state.page)} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'}`,
       (hasColumn || detail !== null) && 'with-column',
       hasList && 'with-list',
+      isTerse(viewModel, state) && 'terse',
+      showsOnlyOpening(viewModel, state) && 'opening',
       drawerOf(state) !== 'none' && 'with-drawer',
     ),
     style: `--least-logs:${leastLogsHeight(viewModel.frame)}px`,

@@ -88,7 +88,10 @@ export function stageUi(
   const { frame, ui } = viewModel;
   const { isFreePlay, isFull } = screenOf(state);
   // The steady layout has two lines below a server. A leader's lease and value would leave none for the wrong clock that explains them.
-  const needsMoreLines = panel?.isWide && frame.servers.some((server) => clockError(server, frame) !== null);
+  const needsMoreLines =
+    panel?.isWide &&
+    !isSmall(state.page) &&
+    frame.servers.some((server) => clockError(server, frame) !== null);
   const isSteady = isFreePlay && (holdsStill(state.page) || !panel) && !needsMoreLines;
   const latestKey = isFreePlay ? latestKeyOf(frame) : undefined;
   return {
