@@ -8628,7 +8628,7 @@ isOn: optional("figure", FLAG) },
 			const isRound = cell.kind === "configuration";
 			let texts = isBlank ? [""] : entryTexts(cell, ui);
 			if (startsTerm) texts = [labelOf$1(ui, "t#", term)];
-			const content = `${isRound ? "voters " : ""}${text}`;
+			const content = startsTerm ? `${texts[0]}, ${text}` : `${isRound ? "voters " : ""}${text}`;
 			const withTerm = ui.isEnlarged ? t$3("#, term #: #", index, term, content) : t$3("#: #, term #", index, content, term);
 			const facts = [s.twoPhase ? `${index}: ${content}` : withTerm];
 			if (!s.twoPhase) facts.push(isCommitted ? t$3("committed") : t$3("not known to be committed"));
@@ -25685,12 +25685,12 @@ ${[...lines, ...below].join("\n")}
 		return b`${notes ? A$1 : drawTrack(axis.main, body)}
     <g>${sheet.grounds}</g><g>${sheet.shapes}</g><g>${sheet.labels}</g>
     ${to > from ? b`<rect class="ahead" x=${from} y=${body.y} width=${round$1(to - from)} height=${body.height + 1} />` : A$1}
-    ${axis.before && drawFold(axis.before, layout, (length) => [
+    ${axis.before && drawFold(axis.before, layout, (length) => isBrief ? ["‹"] : [
 			`‹ ${length}`,
 			`‹${length}`,
 			"‹"
 		])}
-    ${axis.after && drawFold(axis.after, layout, (length) => [
+    ${axis.after && drawFold(axis.after, layout, (length) => isBrief ? ["›"] : [
 			`${length} ›`,
 			`${length}›`,
 			"›"

@@ -105,8 +105,8 @@ export function drawRun(layout: RunLayout, moment: RunMoment, ui: Styled = {}): 
   return svg`${notes ? nothing : drawTrack(axis.main, body)}
     <g>${sheet.grounds}</g><g>${sheet.shapes}</g><g>${sheet.labels}</g>
     ${to > from ? svg`<rect class="ahead" x=${from} y=${body.y} width=${round(to - from)} height=${body.height + 1} />` : nothing}
-    ${axis.before && drawFold(axis.before, layout, (length) => [`‹ ${length}`, `‹${length}`, '‹'])}
-    ${axis.after && drawFold(axis.after, layout, (length) => [`${length} ›`, `${length}›`, '›'])}
+    ${axis.before && drawFold(axis.before, layout, (length) => (isBrief ? ['‹'] : [`‹ ${length}`, `‹${length}`, '‹']))}
+    ${axis.after && drawFold(axis.after, layout, (length) => (isBrief ? ['›'] : [`${length} ›`, `${length}›`, '›']))}
     ${lanes.map((lane) => svg`<text class="words bold" x=${MARGIN} y=${baseline(lane, fontSize)} font-size=${fontSize}>${nameOf(ui, lane.name)}</text>`)}
     ${moment.detailed && drawDetailed(moment.detailed, layout)}
     <path class="commands" d=${ticks(axis, commandsUs, bottom + 1, 3)} />

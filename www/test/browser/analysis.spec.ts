@@ -46,7 +46,7 @@ test('the keyboard reads the analysis, and compares reads at a stale server', as
   await expect(page.locator('.stage-aside :focus')).toHaveCount(1);
 });
 
-test('with etcd’s storage, a stalled leader is not said to commit, until another one has taken over', async ({
+test('with etcd’s storage, a stalled leader is not said to commit, until another one has taken over @slow', async ({
   page,
 }) => {
   const run = 'set storage blocking/0ms timeout S1/200ms stall S1 60s/300ms C1 put x=1 via S1';
@@ -60,7 +60,7 @@ test('with etcd’s storage, a stalled leader is not said to commit, until anoth
   await expect(line).toContainText(/S[2-5] can commit writes/);
 });
 
-test('a line that is too long for its box ends with a whole sentence', async ({ page }) => {
+test('a line that is too long for its box ends with a whole sentence @slow', async ({ page }) => {
   const tooShort = '0ms timeout S3/200ms set election-timeout 20ms..40ms/view=stage/at=1500ms';
   const longKey =
     '0ms timeout S1/100ms C1 put replicas=10/300ms isolate S4 S5/310ms C1 put replicas=20/view=stage/at=600ms';

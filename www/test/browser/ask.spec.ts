@@ -81,7 +81,9 @@ test('the reader switches the reading of a table, and marks a server as down', a
   await expect(page.getByRole('button', { name: /^S3, .*(down|crashed)/ })).toBeVisible();
 });
 
-test('a question without its answers is a picture, a link, a frame and an element', async ({ page }) => {
+test('a question without its answers is a picture, a link, a frame and an element @slow', async ({
+  page,
+}) => {
   await page.goto('./?logs=figure-8');
   await button(page, 'Play from here').waitFor();
   await page.keyboard.press('s');

@@ -80,7 +80,7 @@ test('a reader compares the run with the one that has the rule on', async ({ pag
   ).toBeVisible();
 });
 
-test('a reader breaks a scenario that comes from the playground, and shortens another one', async ({
+test('a reader breaks a scenario that comes from the playground, and shortens another one @slow', async ({
   page,
 }) => {
   await page.goto('./#raft+1/servers+3/1000ms+crash+S2/view=stage');
@@ -98,7 +98,7 @@ test('a reader breaks a scenario that comes from the playground, and shortens an
   await expect(page.getByText(/of 3 commands remain/)).toBeVisible();
 });
 
-test('a reader is challenged on the stage, takes a hint and starts over', async ({ page }) => {
+test('a reader is challenged on the stage, takes a hint and starts over @slow', async ({ page }) => {
   await page.goto('./?break=up-to-date-vote&challenge=4');
   await page.getByRole('button', { name: 'Hint' }).click();
   await expect(page.getByText('At 200 ms: Let S1 time out.')).toBeVisible();

@@ -45,6 +45,8 @@ test('a Chinese visitor meets no English from the opening to a shared link', asy
     await page.evaluate(() => localStorage.clear()); // otherwise the opening counts as seen
     await page.goto('./');
     await control(page, 'skip').click();
+    await read();
+    await press('解释');
     await read('[role=grid]');
   });
 

@@ -104,7 +104,7 @@ for (const size of sample(WINDOWS, 3))
     await goThroughStory(page);
   });
 
-for (const [n, controls] of sample(SEQUENCES, 4).entries()) {
+for (const [n, controls] of sample(SEQUENCES, 7).entries()) {
   for (const size of inTurn(WINDOWS, n))
     test(`${controls.join(', ')} at ${sized(size)}`, async ({ page }) => {
       await page.setViewportSize(size);
@@ -131,7 +131,7 @@ for (const [n, [scenario, times]] of sample(MOMENTS, 4).entries())
       }
     });
 
-for (const [n, lesson] of sample(LESSONS, 14).entries())
+for (const [n, lesson] of sample(LESSONS, 28).entries())
   for (const size of inTurn([...WINDOWS, ...columns(520).slice(0, 1)], n))
     test(`the lesson ${lesson} at ${sized(size)}`, async ({ page }) => {
       await page.setViewportSize(size);

@@ -260,7 +260,7 @@ freshTest.describe('an Enter in More… before its results have loaded', () => {
     await expect(more(page).getByRole('button', { name: 'Crash S1' })).toBeFocused();
   });
 
-  freshTest('leaves the focus in the field if the visitor has typed on', async ({ page }) => {
+  freshTest('leaves the focus in the field if the visitor has typed on @slow', async ({ page }) => {
     const release = await enterEarly(page);
     await page.keyboard.type(' ');
     release();
@@ -270,7 +270,7 @@ freshTest.describe('an Enter in More… before its results have loaded', () => {
   });
 });
 
-test('the disk and the clock of a single server can be changed, captions added and members removed', async ({
+test('the disk and the clock of a single server can be changed, captions added and members removed @slow', async ({
   page,
 }) => {
   await open(page);

@@ -1,6 +1,7 @@
 // The focus in dialogs and menus, on the website and within another page.
 
 import type { Locator, Page } from '@playwright/test';
+import { inTurn } from '../sample.ts';
 import { hosts } from './hosts.ts';
 import { expect, test } from './page.ts';
 
@@ -17,7 +18,7 @@ async function expectCovered(page: Page, covered: Locator): Promise<void> {
   }
 }
 
-for (const url of ['./', '?break', '?logs=112/11/13'])
+for (const url of inTurn(['./', '?break', '?logs=112/11/13'], 0))
   test(`the dialog of ${url} takes the focus and restores it`, async ({ page }) => {
     await page.goto(url);
     await expect(page.getByRole('main')).toBeVisible(); // a view may take the focus when it appears

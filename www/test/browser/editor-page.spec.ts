@@ -30,7 +30,7 @@ test('five clicks from the first page put an example on the clipboard @main', as
   expect(await copied(page, 'Markdown')).toMatch(/^```raft\n.*off up-to-date-vote.*```$/s);
 });
 
-test('clicks build Figure 8, one changed line stops the last candidate, and the link shows why', async ({
+test('clicks build Figure 8, one changed line stops the last candidate, and the link shows why @slow', async ({
   page,
   browser,
 }) => {
@@ -66,7 +66,7 @@ test('clicks build Figure 8, one changed line stops the last candidate, and the 
   await fresh.close();
 });
 
-test('clicks hold all messages, stop before a sync, and wait without elections', async ({ page }) => {
+test('clicks hold all messages, stop before a sync, and wait without elections @slow', async ({ page }) => {
   await openEditor(page);
   await press(page, 'Examples', '3 servers', 'Server A');
   await page.getByRole('menuitem', { name: 'Make leader' }).click();
@@ -161,7 +161,10 @@ test('a reload opens the latest text, even if the browser has lost the history e
   await expectText(page).toBe('leader S2 # mine');
 });
 
-test('a pasted link opens as a draft, unless it is part of a line or damaged', async ({ page, context }) => {
+test('a pasted link opens as a draft, unless it is part of a line or damaged @slow', async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   async function pasteAfter(text: string, link: string): Promise<void> {
     await write(page, text);
@@ -202,7 +205,7 @@ test('neither undo nor text that is typed over everything changes another draft 
   await expectText(page).toBe(`${example}# mine`);
 });
 
-freshTest('on macOS, the key that the help names formats the text', async ({ page }) => {
+freshTest('on macOS, the key that the help names formats the text @slow', async ({ page }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }));
   await openEditor(page, '#raft+1');
   await textField(page).press('Meta+a');
@@ -303,7 +306,7 @@ test('on a phone, taps make a split vote, a stale read and a lost election @slow
   await page.close();
 });
 
-test('a sentence keeps the steps as stops, and a note can end earlier', async ({ page }) => {
+test('a sentence keeps the steps as stops, and a note can end earlier @slow', async ({ page }) => {
   await openEditor(page);
   const steps = 'servers A B C\nleader A\nnote A "leads"\nput x=1\ncrash A';
   await write(page, steps);

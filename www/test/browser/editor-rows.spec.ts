@@ -29,7 +29,7 @@ test('a row opens its card, which turns a rule off @main', async ({ page }) => {
   await expect(rows).toHaveCount(4);
 });
 
-test('the keyboard unfolds a step, and goes through its rows', async ({ page }) => {
+test('the keyboard unfolds a step, and goes through its rows @slow', async ({ page }) => {
   await openEditor(page);
   await write(page, LOST_ELECTION);
   const toggle = button(page, 'Messages and changes of line 5');

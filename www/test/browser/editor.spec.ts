@@ -163,7 +163,7 @@ test('a command of the reader appears in the text, highlighted, without moving t
   expect(await textOf(page)).toMatch(/crash S2\n@\d+us restart S2\n# @3s heal\n# The end\.\n@4s he$/);
 });
 
-test('a text in other spellings runs as it is, and a key formats it', async ({ page }) => {
+test('a text in other spellings runs as it is, and a key formats it @slow', async ({ page }) => {
   await open(page);
   const typed = '```\nRaft 1 # typed\nServers: 3\n@ 1s crash s1,S2\n@2.5 s heal\n```';
   await runText(page, typed);
@@ -252,7 +252,7 @@ test('the controls are beside the text and add commands to it', async ({ page })
   await expect(editor).toBeVisible();
 });
 
-test('if the editor cannot be loaded, a plain text field replaces it', async ({ page }) => {
+test('if the editor cannot be loaded, a plain text field replaces it @slow', async ({ page }) => {
   await page.route('**/assets/editor*', (route) => route.abort());
   await open(page);
   await page.keyboard.press('e');
@@ -266,7 +266,7 @@ test('if the editor cannot be loaded, a plain text field replaces it', async ({ 
   expectProblems(page); // the browser reports the failed request
 });
 
-test('the lines of a figure are completed and checked', async ({ page }) => {
+test('the lines of a figure are completed and checked @slow', async ({ page }) => {
   await open(page, 'leader-crash');
   const editor = await openEditor(page);
   await write(editor, 'raft 1\n');

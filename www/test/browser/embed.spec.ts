@@ -295,7 +295,7 @@ test('the scenario can be a code block or paragraphs, as Markdown makes them', a
   close();
 });
 
-freshTest('paper shows playgrounds that nobody has scrolled to', async ({ page }) => {
+freshTest('paper shows playgrounds that nobody has scrolled to @slow', async ({ page }) => {
   const { empty, close } = await hosts();
   await page.addInitScript(() => {
     const { instantiateStreaming } = WebAssembly;
@@ -361,7 +361,7 @@ freshTest(
   },
 );
 
-test('Share leads to the playground, not to the page around the element', async ({ page }) => {
+test('Share leads to the playground, not to the page around the element @slow', async ({ page }) => {
   const { empty, close } = await hosts();
   await page.goto(empty);
   const script = (await page.locator('script').getAttribute('src')) ?? '';

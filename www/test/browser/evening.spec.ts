@@ -157,7 +157,7 @@ test('the main button leads from the front page through the first chapter @main'
   );
 });
 
-test('a puzzle’s moves return in another tab, where they can be undone', async ({ page, context }) => {
+test('a puzzle’s moves return in another tab, where they can be undone @slow', async ({ page, context }) => {
   await page.goto('./?puzzle=lost-write&evening');
   await expect(page.locator('.move-kinds')).toBeVisible();
   await move(page, '1 S3 S4 S5', noCheck);

@@ -59,7 +59,7 @@ test('a link shows the same numbers, with and without workers @slow', async ({ p
   expect(await other.getByRole('table').innerText()).toBe(numbers);
 });
 
-test('a changed experiment has no conclusion, and Back returns to it and to an edit that has not run', async ({
+test('a changed experiment has no conclusion, and Back returns to it and to an edit that has not run @slow', async ({
   page,
 }) => {
   await page.goto('./?experiments');

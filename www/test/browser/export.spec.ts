@@ -97,7 +97,7 @@ async function faults(page: Page, svg: string): Promise<string[]> {
   return found;
 }
 
-test('every diagram can be saved as SVG, which works without scripts on light and dark pages', async ({
+test('every diagram can be saved as SVG, which works without scripts on light and dark pages @slow', async ({
   page,
   browser,
 }) => {

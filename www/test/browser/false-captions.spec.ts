@@ -23,7 +23,7 @@ test('copying and exporting offer to replace a false caption', async ({ page }) 
   await expect(page.getByRole('dialog')).not.toContainText('does not hold');
 });
 
-test('the page of its link marks it', async ({ page }) => {
+test('the page of its link marks it @slow', async ({ page }) => {
   await openEditor(page);
   await write(page, `${TEXT}\ncrash A\nelect B\nsay`);
   await page.goto(await copied(page, 'link'));

@@ -43,7 +43,7 @@ async function say(page: Page, text: string): Promise<void> {
 test.describe('from a first visit, clicks make', () => {
   test.slow();
 
-  test('a silent loop of an election among A, B and C', async ({ page }) => {
+  test('a silent loop of an election among A, B and C @slow', async ({ page }) => {
     await startCluster(page);
     await press(
       page,

@@ -88,7 +88,7 @@ test('server-click works with the pointer and the keyboard', async ({ page }) =>
   expect(await accessibilityProblems(page, '.figure')).toEqual([]);
 });
 
-test('a figure’s link opens the stage at what its reader sees', async ({ page }) => {
+test('a figure’s link opens the stage at what its reader sees @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await post(page, 'names="A, B, C" clip="200ms..900ms" buttons="Stop B: crash S2"');
   await page.getByRole('button', { name: 'Stop B' }).click();
@@ -110,7 +110,7 @@ test('a permalink shows the figure, and an iframe fits it into any height', asyn
     await expect(part).toBeInViewport({ ratio: 1 });
 });
 
-test('controls="none" offers no Heal', async ({ page }) => {
+test('controls="none" offers no Heal @slow', async ({ page }) => {
   const element = await post(page, 'view="cluster" at="500ms"');
   await expect(page.locator('.heal')).toBeVisible();
   await element.evaluate((one) => one.setAttribute('controls', 'none'));

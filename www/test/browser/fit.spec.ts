@@ -219,7 +219,7 @@ test('nine servers and nine clients fit as well', async ({ page }) => {
   }
 });
 
-test('every view can be shown alone at every size', async ({ page }) => {
+test('every view can be shown alone at every size @slow', async ({ page }) => {
   for (const [width, height] of inTurn(SIZES, 3)) {
     await page.setViewportSize({ width, height });
     await openEmbed(page);

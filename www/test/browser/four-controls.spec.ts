@@ -39,7 +39,7 @@ for (const [width, height, tag] of [
   [1366, 768, ' @slow'],
   [390, 844, ' @slow'],
   [390, 720, ''],
-  [844, 390, ''],
+  [844, 390, ' @slow'],
   [640, 360, ' @slow'],
 ] as const)
   test(`at ${width}×${height}, each control shows its whole result${tag}`, async ({ page }) => {

@@ -79,7 +79,7 @@ test('a server joins the running cluster, another leaves, and a new cluster can 
   await expect(server(page, /^S\d, /)).toHaveCount(6);
 });
 
-test('a scenario from the gallery plays, and so does a write in it', async ({ page }) => {
+test('a scenario from the gallery plays, and so does a write in it @slow', async ({ page }) => {
   await afterOpening(page);
   await galleryButton(page).click();
   await button(page, /^How is a leader elected\?$/).click();

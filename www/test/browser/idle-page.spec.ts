@@ -55,7 +55,7 @@ test('an open editor requests no frames and no timers either @slow', async ({ pa
   await expect.poll(() => withinASecond(page)).toEqual({ frames: 0, timers: 0 });
 });
 
-test('a hidden page requests no frames, and continues when it is visible again', async ({ page }) => {
+test('a hidden page requests no frames, and continues when it is visible again @slow', async ({ page }) => {
   await counting(page);
   await open(page);
   await page.getByRole('button', { name: 'Play' }).click();

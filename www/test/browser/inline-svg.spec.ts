@@ -122,7 +122,9 @@ const directions = (page: Page): Promise<[text: string, isRightToLeft: boolean][
     }),
   );
 
-test('right-to-left text has the order of dir="auto", in a figure and in its file', async ({ page }) => {
+test('right-to-left text has the order of dir="auto", in a figure and in its file @slow', async ({
+  page,
+}) => {
   const short = 'שלום (Raft) עובד!';
   const long = `שלום ${'Raft Raft Raft Raft א! '.repeat(8)}`.trim();
   const told = `servers A B C\nleader A\nsay "${short}"\nput x=1\nnote A "${short}"\nsay "${long}"`;

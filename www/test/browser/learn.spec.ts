@@ -33,7 +33,7 @@ test('the addresses and the key of the list of lessons lead to Learn', async ({ 
   await expect(server(page, /^S1, /)).toBeVisible();
 });
 
-test('a returning visitor gets the stage and a link to where they were, and no glimpse of the opening', async ({
+test('a returning visitor gets the stage and a link to where they were, and no glimpse of the opening @slow', async ({
   page,
   context,
 }) => {
@@ -58,7 +58,7 @@ test('a returning visitor gets the stage and a link to where they were, and no g
   await expect(later.getByRole('button', { name: 'Skip', exact: true })).toBeVisible();
 });
 
-test('a visitor who leaves the opening for a lesson does not get it again', async ({ page }) => {
+test('a visitor who leaves the opening for a lesson does not get it again @slow', async ({ page }) => {
   await openIntro(page);
   await goToPage(page, 'Learn');
   await link(page, 'Lesson: Partitions and the deposed leader').click();

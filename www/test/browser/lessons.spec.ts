@@ -117,7 +117,7 @@ test.describe('by touch', () => {
   test.use({ hasTouch: true });
   for (const [n, name] of inTurn(LESSONS, 11).entries())
     for (const viewport of inTurn(SMALL_SIZES, n))
-      test(`${name} can be completed at ${viewport.width}×${viewport.height}`, async ({ page }) => {
+      test(`${name} can be completed at ${viewport.width}×${viewport.height} @slow`, async ({ page }) => {
         await page.setViewportSize(viewport);
         await openLesson(page, name);
         await goThrough(page, 'touch');
@@ -144,7 +144,7 @@ test('a question is answered in the picture, is played, and counts on its topic�
   await expect(listed(page, '09-quorums').getByText(/^1 of \d answered without help/)).toBeVisible();
 });
 
-test('a question can be answered beside an embed’s drawer, and Tell me keeps the focus in the lesson', async ({
+test('a question can be answered beside an embed’s drawer, and Tell me keeps the focus in the lesson @slow', async ({
   page,
 }) => {
   await page.goto('./?embed&lesson=02-elections&view=workbench');
@@ -247,7 +247,7 @@ test('the menu of a server hands over in the task about it @slow', async ({ page
   await expect(told(page)).toContainText('Another server leads after a transfer.');
 });
 
-test('a task with controls tells the next move only on request', async ({ page }) => {
+test('a task with controls tells the next move only on request @slow', async ({ page }) => {
   await openLesson(page, '12-leases&step=7');
   await button(page, 'Cut off S2 and C1').click();
   await button(page, 'Show a hint').click();
@@ -263,7 +263,7 @@ test('a task with controls tells the next move only on request', async ({ page }
   await expect(told(page)).toContainText('You broke it');
 });
 
-test('the large button does not name the move that a task asks for', async ({ page }) => {
+test('the large button does not name the move that a task asks for @slow', async ({ page }) => {
   await openLesson(page, '18-two-phase-commit&step=9');
   await expect(largeButton(page)).toHaveText('Show a hint');
   await expect(button(page, 'Do it for me')).toBeVisible();
@@ -293,7 +293,7 @@ freshTest(
   },
 );
 
-freshTest('a link to the last screen does not call a lesson complete', async ({ page }) => {
+freshTest('a link to the last screen does not call a lesson complete @slow', async ({ page }) => {
   await openLesson(page, '12-leases&step=8&screen=3');
   await largeButton(page).click();
   await expect(told(page).getByRole('heading')).toHaveText('The end of the lesson');

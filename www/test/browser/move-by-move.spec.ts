@@ -1,6 +1,7 @@
 // The controls of *Move by move*: a laptop uses the mouse and the keyboard, and a phone uses touch.
 
 import type { Locator, Page } from '@playwright/test';
+import { inTurn } from '../sample.ts';
 import { accessibilityProblems, expect, rendered, server, test } from './page.ts';
 
 const LAPTOP = { width: 1366, height: 650 };
@@ -36,7 +37,7 @@ async function clippedLabels(page: Page): Promise<(string | null)[]> {
     );
 }
 
-for (const viewport of [LAPTOP, PHONE])
+for (const viewport of inTurn([LAPTOP, PHONE], 0))
   test.describe(`at ${viewport.width}×${viewport.height}`, () => {
     const hasTouch = viewport === PHONE;
     const press = (target: Locator) => (hasTouch ? target.tap() : target.click());
@@ -92,7 +93,7 @@ for (const viewport of [LAPTOP, PHONE])
     });
   });
 
-test('the keyboard keeps its place through moves, menus and the question whether time may run', async ({
+test('the keyboard keeps its place through moves, menus and the question whether time may run @slow', async ({
   page,
 }) => {
   await page.setViewportSize(LAPTOP);

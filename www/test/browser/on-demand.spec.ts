@@ -26,7 +26,7 @@ test('the first action loads all parts except the editor', async ({ page }) => {
   await expect(page.getByRole('slider', { name: 'Loss' })).toBeVisible();
 });
 
-test('a panel whose part cannot be loaded says so, and loads it later', async ({ page }) => {
+test('a panel whose part cannot be loaded says so, and loads it later @slow', async ({ page }) => {
   await page.route('**/assets/overlays*', (route) => route.abort());
   await open(page);
   await page.keyboard.press('?');
@@ -67,7 +67,7 @@ test.describe('on a first visit', () => {
     expectProblems(page);
   });
 
-  test('the stage works before the narrator arrives, and narrates afterwards', async ({ page }) => {
+  test('the stage works before the narrator arrives, and narrates afterwards @slow', async ({ page }) => {
     const release = await hold(page, /\/narrator-/);
     await page.goto('./', { waitUntil: 'commit' });
     const stage = page.locator('.root .stage');

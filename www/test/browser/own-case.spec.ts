@@ -140,7 +140,7 @@ for (const { name, size, rules = [], buttons, panels } of sample(CASES, 2))
       await expect(page.locator('.story-body .story-panel').nth(i).locator('.server')).toHaveCount(servers);
   });
 
-test('one click leads there from Scenarios, the questions, the search, an answer and a story', async ({
+test('one click leads there from Scenarios, the questions, the search, an answer and a story @slow', async ({
   page,
 }) => {
   await open(page); // the workbench, which the browser remembers

@@ -71,7 +71,7 @@ test('an error marks its line beside its run, and the last program goes on if th
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
-test('a note leads to its line, and a wrong line stays in sight while the reader types elsewhere', async ({
+test('a note leads to its line, and a wrong line stays in sight while the reader types elsewhere @slow', async ({
   page,
 }) => {
   const compact = readFileSync('crates/raft-cli/tests/own/compact.js', 'utf8');

@@ -56,7 +56,9 @@ test('the moves of Move by move are large in Present too', async ({ page }) => {
   expect(await smallTexts(page)).toEqual([]);
 });
 
-test('a clicker’s keys keep the talk, its screen stays awake, and no title is cut', async ({ page }) => {
+test('a clicker’s keys keep the talk, its screen stays awake, and no title is cut @slow', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.goto('./?scenario=figure-8-moves');
   await page.evaluate(() => {

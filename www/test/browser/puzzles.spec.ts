@@ -134,7 +134,7 @@ for (const name of sample(PUZZLES, 3))
     await expectOneScreen(page, '.move-kinds button');
   });
 
-test('the challenge of Break Raft fits one screen of a phone', async ({ page }) => {
+test('the challenge of Break Raft fits one screen of a phone @slow', async ({ page }) => {
   await page.goto('./?break=up-to-date-vote&challenge=4');
   await expect(task(page)).toBeVisible();
   await expectOneScreen(page, '.main-controls button');

@@ -5,6 +5,7 @@ import { gzipSync } from 'node:zlib';
 import sharp from 'sharp';
 import { readAnswers } from '../../../scripts/site/answers.mjs';
 import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { inTurn } from '../sample.ts';
 import { button, expectText } from './editor-page.ts';
 import { accessibilityProblems, expect, expectProblems, fileTest, freshTest, sample, test } from './page.ts';
 import { inReaderMode } from './reader-mode.ts';
@@ -46,7 +47,7 @@ test('Edit opens the story, and Back returns to the answer', async ({ page }) =>
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why does a voter compare logs?');
 });
 
-freshTest('the editor’s link opens the story under its own title', async ({ page, context }) => {
+freshTest('the editor’s link opens the story under its own title @slow', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(URL_OF_ONE);
   await page.getByRole('link', { name: 'Edit', exact: true }).click();
@@ -152,7 +153,7 @@ fileTest('each answer has a readable image and a preview', async () => {
   }
 });
 
-for (const colorScheme of ['light', 'dark'] as const)
+for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
   freshTest(`axe finds nothing in the ${colorScheme} index and answers`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     for (const slug of ['index', 'stale-read', ...sample(ANSWERS, 60).map((answer) => answer.slug)]) {

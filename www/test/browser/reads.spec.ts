@@ -85,7 +85,7 @@ test('a button adds reads to a scenario without them, and the comparison follows
   await expect.poll(answered).toBeLessThan(20);
 });
 
-freshTest('nothing runs after the comparison is complete', async ({ page }) => {
+freshTest('nothing runs after the comparison is complete @slow', async ({ page }) => {
   await page.addInitScript(() => {
     const counts = { idle: 0 };
     Object.assign(window, { counts });

@@ -14,7 +14,7 @@ async function wait(page: Page): Promise<void> {
   await rendered(page);
 }
 
-test('a run without its split survives Start over with Undo, a reload and Back', async ({ page }) => {
+test('a run without its split survives Start over with Undo, a reload and Back @slow', async ({ page }) => {
   await page.goto('./');
   await press(page, 'Skip', /^Rules/);
   await page.getByRole('switch', { name: 'PreVote' }).click();

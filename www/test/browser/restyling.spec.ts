@@ -40,7 +40,7 @@ test('a new shape in the cluster restyles nothing else', async ({ page, browser 
   expect(restyle?.args.elementCount).toBeLessThan(5);
 });
 
-test('a change in the moves or the analysis does not lay out the page', async ({ page, browser }) => {
+test('a change in the moves or the analysis does not lay out the page @slow', async ({ page, browser }) => {
   await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=100ms');
   await expect(page.locator('.analysis-text')).toBeVisible();
   for (const selector of ['.flow-rows', '.analysis-text']) {
@@ -56,7 +56,7 @@ test('a change in the moves or the analysis does not lay out the page', async ({
   }
 });
 
-test('a new row does not resize the drawing of the other rows', async ({ page }) => {
+test('a new row does not resize the drawing of the other rows @slow', async ({ page }) => {
   await page.goto('./#raft+1/0ms+timeout+S1/100ms+load+C1+put+every+200ms/view=stage/speed=0.5/at=150ms');
   const drawing = page.locator('.move-lines > svg').last();
   // The column is measured in one frame, and drawn at its size in the next.

@@ -20,7 +20,7 @@ test('a reload right after an action restores it', async ({ page }) => {
   expect(await timeMs(page)).toBe(at);
 });
 
-test('a slow reload keeps a command, although the URL changes meanwhile', async ({ page }) => {
+test('a slow reload keeps a command, although the URL changes meanwhile @slow', async ({ page }) => {
   await page.goto('./?scenario=leader-crash&view=stage&at=500ms');
   await page.route(
     ({ pathname }) => pathname === '/',

@@ -88,40 +88,46 @@ test('Escape returns to the place and the focus from before the slash', async ({
   expect(await page.evaluate(() => scrollY)).toBe(top);
 });
 
-freshTest('a click survives the arrival of an index, and Back returns to its place', async ({ page }) => {
-  const release = await hold(page, /search\/article\.json/);
-  await page.goto('questions/?q=snapshot');
-  const result = page.locator('#search-results a[href*="docs/"]').first();
-  await page.getByRole('heading', { name: 'Lessons' }).waitFor();
-  await result.hover();
-  const top = await page.evaluate(() => scrollY);
-  await page.mouse.down();
-  release();
-  // The list below the field tells when everything has been indexed.
-  await field(page).dispatchEvent('input');
-  await expect(status(page)).toContainText('Results for');
-  await field(page).dispatchEvent('blur');
-  await page.evaluate((y) => scrollTo(0, y), top);
-  await page.mouse.up();
-  await expect(page).toHaveURL(/docs\//);
-  await page.goBack();
-  await expect(page.locator('#search-results')).toContainText('Results for');
-  expect(await page.evaluate(() => scrollY)).toBe(top);
-});
+freshTest(
+  'a click survives the arrival of an index, and Back returns to its place @slow',
+  async ({ page }) => {
+    const release = await hold(page, /search\/article\.json/);
+    await page.goto('questions/?q=snapshot');
+    const result = page.locator('#search-results a[href*="docs/"]').first();
+    await page.getByRole('heading', { name: 'Lessons' }).waitFor();
+    await result.hover();
+    const top = await page.evaluate(() => scrollY);
+    await page.mouse.down();
+    release();
+    // The list below the field tells when everything has been indexed.
+    await field(page).dispatchEvent('input');
+    await expect(status(page)).toContainText('Results for');
+    await field(page).dispatchEvent('blur');
+    await page.evaluate((y) => scrollTo(0, y), top);
+    await page.mouse.up();
+    await expect(page).toHaveURL(/docs\//);
+    await page.goBack();
+    await expect(page.locator('#search-results')).toContainText('Results for');
+    expect(await page.evaluate(() => scrollY)).toBe(top);
+  },
+);
 
-freshTest('a script that fails and an index that hangs are reported, and tried again', async ({ page }) => {
-  await page.route(/combobox/, (route) => route.abort(), { times: 1 });
-  await page.route(/search\/article\.json/, () => {}, { times: 1 });
-  await page.goto('docs/cli.html');
-  await field(page).fill('snapshot');
-  await expect(page.getByRole('alert')).toContainText('could not be loaded');
-  await page.keyboard.press('Enter');
-  const results = page.locator('#search-results');
-  await expect(results).toContainText('Some pages could not be searched');
-  await field(page).focus();
-  await expect(results.getByRole('heading', { name: 'Article' })).toBeVisible();
-  expectProblems(page);
-});
+freshTest(
+  'a script that fails and an index that hangs are reported, and tried again @slow',
+  async ({ page }) => {
+    await page.route(/combobox/, (route) => route.abort(), { times: 1 });
+    await page.route(/search\/article\.json/, () => {}, { times: 1 });
+    await page.goto('docs/cli.html');
+    await field(page).fill('snapshot');
+    await expect(page.getByRole('alert')).toContainText('could not be loaded');
+    await page.keyboard.press('Enter');
+    const results = page.locator('#search-results');
+    await expect(results).toContainText('Some pages could not be searched');
+    await field(page).focus();
+    await expect(results.getByRole('heading', { name: 'Article' })).toBeVisible();
+    expectProblems(page);
+  },
+);
 
 test('weak results name the unknown word, and lead to Your own case', async ({ page }) => {
   await page.goto('docs/cli.html');

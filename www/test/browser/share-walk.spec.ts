@@ -224,7 +224,7 @@ test('the link to an answer keeps the follow-up question, also after the player 
 });
 
 freshTest(
-  'the embed of a run fits a wide and a narrow post, and replays the run',
+  'the embed of a run fits a wide and a narrow post, and replays the run @slow',
   async ({ page, context }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.goto('./#raft+1/0ms+timeout+S1/50ms+C1+put+x=1+via+S1/view=stage/at=200ms');
@@ -271,7 +271,7 @@ async function openImageOf(page: Page, stops: number): Promise<void> {
   await choose(page, 'Image');
 }
 
-test('the PNG of a long story fits Safari’s canvas', async ({ page }) => {
+test('the PNG of a long story fits Safari’s canvas @slow', async ({ page }) => {
   await openImageOf(page, 16);
   await expect(dialog(page)).toContainText('lower resolution');
   const { width, height } = await sharp(await saved(page, 'Save PNG')).metadata();
@@ -285,19 +285,22 @@ test('a story with too many stops for one image offers its current stop', async 
   expect(String(await saved(page, 'Save SVG'))).toContain('S1 wins term 1');
 });
 
-freshTest('the preview and the main button are in sight on a laptop and on a phone', async ({ page }) => {
-  await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=100ms');
-  await page.locator('.site-share').click();
-  for (const [width, height] of [
-    [1366, 768],
-    [844, 390],
-    [390, 844],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    for (const tab of ['Link', 'Image', 'Embed']) {
-      await choose(page, tab);
-      await expect(page.locator('.share-button.primary')).toBeInViewport({ ratio: 0.99 });
-      if (width > height) await expect(page.locator('.share-preview')).toBeInViewport({ ratio: 0.99 });
+freshTest(
+  'the preview and the main button are in sight on a laptop and on a phone @slow',
+  async ({ page }) => {
+    await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=100ms');
+    await page.locator('.site-share').click();
+    for (const [width, height] of [
+      [1366, 768],
+      [844, 390],
+      [390, 844],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      for (const tab of ['Link', 'Image', 'Embed']) {
+        await choose(page, tab);
+        await expect(page.locator('.share-button.primary')).toBeInViewport({ ratio: 0.99 });
+        if (width > height) await expect(page.locator('.share-preview')).toBeInViewport({ ratio: 0.99 });
+      }
     }
-  }
-});
+  },
+);

@@ -105,7 +105,7 @@ test('a shortcut works right after a dialog closes', async ({ page }) => {
 
 for (const how of inTurn(['refused', 'missing'], 0))
   freshTest(
-    `if the clipboard is ${how}, the text is selected and the page explains how to copy it`,
+    `if the clipboard is ${how}, the text is selected and the page explains how to copy it @slow`,
     async ({ page }) => {
       await page.addInitScript((refused) => {
         const writeText = () => Promise.reject(new DOMException('no', 'NotAllowedError'));

@@ -89,7 +89,7 @@ for (const { question, servers = 3, rules, clicks, answer, rule } of inTurn(CASE
   });
 
 freshTest(
-  'a run from the stage answers a question, which can be typed with an input method',
+  'a run from the stage answers a question, which can be typed with an input method @slow',
   async ({ page, context }) => {
     await page.goto('./#raft+1/servers+3/0ms+timeout+S1/view=stage/at=200ms');
     await page.locator('[data-control]', { hasText: 'Crash' }).click();
@@ -144,7 +144,7 @@ freshTest('on a phone, a long question leaves its sentence and its rule in view'
   await expect(page.getByText('Untitled scenario')).toHaveCount(0);
 });
 
-test('a click on a panel of the preview leads with it', async ({ page }) => {
+test('a click on a panel of the preview leads with it @slow', async ({ page }) => {
   await page.goto(`./${OWN_CASE_URL}`);
   await pressMoves(page, ['Write x=1', 'Crash S1']);
   await button(page, 'Share').click();

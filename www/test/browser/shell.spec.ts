@@ -29,7 +29,9 @@ const PAGES = [
 const bar = (page: Page) => page.getByRole('banner');
 const current = (page: Page) => page.locator('.site-bar [aria-current=page]');
 
-test('every page has the same bar, which is a menu on a phone, and a frame has none', async ({ page }) => {
+test('every page has the same bar, which is a menu on a phone, and a frame has none @slow', async ({
+  page,
+}) => {
   await page.route('**/raft_worker_wasm_bg*', () => {}); // no search or experiment needs to run
   await page.goto('./start/');
   for (const name of PAGES) {

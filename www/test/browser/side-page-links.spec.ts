@@ -94,7 +94,9 @@ test('Write Raft restores the picture, the moment of a run, and the solution of 
   await expectRestored(page, (tab) => expect(tab.locator('.own-words')).toHaveText(/Stage 3.*One solution/));
 });
 
-test('an edited program from a link survives a reload, and so does the reader’s own', async ({ page }) => {
+test('an edited program from a link survives a reload, and so does the reader’s own @slow', async ({
+  page,
+}) => {
   const code = page.getByRole('textbox', { name: 'Your program' });
   const write = async (text: string) => {
     await code.press('ControlOrMeta+a');

@@ -1,6 +1,7 @@
 // What a visitor can find out with a few clicks on their new cluster, without leaving the stage.
 
 import type { Page } from '@playwright/test';
+import { inTurn } from '../sample.ts';
 import { accessibilityProblems, expect, openShareOptions, readCell, test } from './page.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
@@ -15,10 +16,13 @@ async function visit(page: Page, ...steps: (string | RegExp | number)[]): Promis
   }
 }
 
-for (const viewport of [
-  { width: 1366, height: 650 },
-  { width: 390, height: 844 },
-])
+for (const viewport of inTurn(
+  [
+    { width: 1366, height: 650 },
+    { width: 390, height: 844 },
+  ],
+  1,
+))
   test.describe(`at ${viewport.width}×${viewport.height}`, () => {
     test.beforeEach(({ page }) => page.setViewportSize(viewport));
 

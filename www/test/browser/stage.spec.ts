@@ -52,7 +52,7 @@ test('the first story can be completed by keyboard, and ends with a crash of the
   await expect(sentence(page)).toContainText('S3 crashed');
 });
 
-test('other stories end with their sequel, or with a broken rule', async ({ page }) => {
+test('other stories end with their sequel, or with a broken rule @slow', async ({ page }) => {
   await page.goto('./?scenario=figure-8-overwritten&view=stage');
   await expect(page.getByRole('heading', { name: /^Figure 8: an entry/ })).toBeVisible();
   await page.keyboard.press('End');

@@ -122,7 +122,7 @@ freshTest.describe('without JavaScript', () => {
 });
 
 for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
-  test(`the documentation and the pages for links are accessible, ${colorScheme}`, async ({ page }) => {
+  test(`the documentation and the pages for links are accessible, ${colorScheme} @slow`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     for (const path of sample(
       [

@@ -50,7 +50,7 @@ async function openEach(page: Page): Promise<void> {
 }
 
 for (const [width, height, tag] of [
-  [1024, 768, ''],
+  [1024, 768, ' @slow'],
   [1366, 768, ''],
   [1920, 1080, ' @slow'],
   [1366, 650, ' @slow'],

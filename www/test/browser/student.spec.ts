@@ -16,7 +16,7 @@ async function solveFirst(page: Page): Promise<void> {
   await expect(page.getByText('Solved in 1 move')).toBeVisible();
 }
 
-freshTest('a student hands in although the browser blocks all storage', async ({ page }) => {
+freshTest('a student hands in although the browser blocks all storage @slow', async ({ page }) => {
   await page.addInitScript(() => {
     for (const area of ['localStorage', 'sessionStorage'])
       Object.defineProperty(window, area, {

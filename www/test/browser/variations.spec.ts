@@ -81,7 +81,7 @@ test('a move’s menu says that it is open, and the list keeps the focus while a
   await expect(list(page)).toBeFocused();
 });
 
-test('Scenarios leads back to an earlier run', async ({ page }) => {
+test('Scenarios leads back to an earlier run @slow', async ({ page }) => {
   await page.goto(PREPARED);
   await press(page, 'Menu of move 2', 'Instead…', 'Crash S2', 'Scenarios', /^Figure 8/);
   await expect(cell(page, /^Variation, or: \(e\)/)).toBeVisible();

@@ -152,7 +152,7 @@ test('a variation of an answer that has changed opens on the story page', async 
   await expect(captions(page)).toContainText('B crashes');
 });
 
-test('the URL of a variation opens as it arrives in a chat or a mail', async ({ page }) => {
+test('the URL of a variation opens as it arrives in a chat or a mail @slow', async ({ page }) => {
   await page.goto(`${PARTITION}#what-if-3.`);
   await button(page, 'B crashes').click();
   await expect(captions(page)).toContainText('B crashes');

@@ -19,8 +19,8 @@ export const READ_LABELS = {
     '一个 Follower 错过了新的写入，客户端向它读取。',
   'A new leader commits a write, and a client asks the old one.':
     '新 Leader 提交了写入，客户端却向旧 Leader 读取。',
-  'The same, but the old leader and its clock stood still meanwhile.':
-    '同上，但这期间旧 Leader 和它的时钟都停住了。',
+  'The leader and its clock stand still while it is replaced, and a client then asks it.':
+    'Leader 和它的时钟停住期间，它被取代了，随后客户端向它读取。',
   '#, not #': '#，应为 #',
   'This needs three to nine voters.': '需要 3 到 9 个投票节点。',
   'These servers elect no leader in time.': '这些节点没能及时选出 Leader。',
