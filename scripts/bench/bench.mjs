@@ -292,20 +292,29 @@ function edits(session) {
   for (const [name, ms] of Object.entries(worst)) row(`${name}, worst of ${EDITS}`, ms, 'ms');
 }
 
-/** Measures Compare reads with the page's own code: the best of three rounds at each place, and the worst place. */
+/** Measures the whole table of Compare reads with the page's own code: the best of three rounds at each place, and the worst place. */
 async function fiveReads() {
-  const { askFiveWays } = await pageModules('features/reads/five-ways.ts');
+  const { askFiveWays, playCases, finish } = await pageModules(
+    'features/reads/five-ways.ts',
+    'features/reads/cases.ts',
+    'base/engine/sliced.ts',
+  );
+  const fillTable = (session) => {
+    const { question } = askFiveWays(session, {});
+    finish(playCases(session, question.key, () => {}));
+  };
   console.log(`Compare reads, worst of ${EDITS} moments:`);
   for (const [what, scenario, untilUs] of [
     ['in an hour', SCENARIO, 60 * MINUTE],
     ['leader cut off', PARTITION, 60 * MINUTE],
+    ['9 servers', 'raft 1\nservers 9\n@0ms timeout S1\n@100ms C1 put x=1', MINUTE],
     ['101 servers, split', LARGE_SPLIT, MINUTE / 6],
   ]) {
     const session = Session.open(scenario);
     session.seek(untilUs);
     const times = Array.from({ length: EDITS }, (_, n) => {
       session.seek(place(n + 1) % untilUs);
-      return Math.min(...Array.from({ length: TRIES }, () => milliseconds(() => askFiveWays(session, {}))));
+      return Math.min(...Array.from({ length: TRIES }, () => milliseconds(() => fillTable(session))));
     });
     row(what, Math.max(...times), 'ms');
     session.free();

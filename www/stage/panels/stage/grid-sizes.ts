@@ -80,8 +80,8 @@ function clusterSize({ viewModel: { frame, ui }, state }: PageProps, { arrangeme
   if (arrangement === 'sideways') return reduced(area, Math.min(1, area.width / NARROWEST_CLUSTER) || 1);
   const { zoom } = centredIn(area, PHONE_CLUSTER);
   if (arrangement === 'upright' && zoom >= LEAST_ZOOM && zoom < LAPTOP_ZOOM) return reduced(area, zoom);
-  // Above the drawer, the cluster gives up details rather than the size of its text.
-  let least = drawerOf(state) === 'none' ? zoomOf(area, state) : PHONE_ZOOM;
+  // Above the drawer, the cluster gives up details rather than the size of its text. Otherwise it keeps its words.
+  let least = drawerOf(state) === 'none' ? clamp(zoom, 1, zoomOf(area, state)) : PHONE_ZOOM;
   if (arrangement !== 'wide') least = 1;
   return reduced(area, zoomFor(area, drawnCount(frame) > FEW ? CLUSTER.many : CLUSTER.few, least));
 }

@@ -94,7 +94,7 @@ const WAYS: readonly (readonly [RegExp, (page: Page, ...words: string[]) => Prom
     /^Let C\d write\. \(Click (C\d)\)$/,
     async (page, client) => {
       await page.click(new RegExp(`\\b${client}\\b`), '.cluster .client');
-      await page.click(/^Write/, '.stage-aside button');
+      await page.click(/^Write/, '.stage-aside button, .stage-detail button');
     },
   ],
   [
