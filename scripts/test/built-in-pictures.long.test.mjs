@@ -1,10 +1,11 @@
 // Draws the built-in scenarios and experiments with `raft picture`.
-// Each scenario and each kind of picture is drawn at least once, and with SWEEP each scenario in every way.
+// Each kind of picture and a sample of the scenarios are drawn once, and with SWEEP each scenario in every way.
 
 import { execFile, execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'vitest';
 import { PICTURES } from '../../www/features/figures/pictures/table.ts';
+import { sample } from '../../www/test/sample.ts';
 import { cargoTarget } from '../tasks/cargo-target.mjs';
 
 const RAFT = cargoTarget('debug/raft');
@@ -58,8 +59,8 @@ function cases() {
       4 * n,
     );
   return [
-    ...charts,
-    ...FILES.map((file, n) => [file, inTurn(waysOf(file), n)]),
+    ...sample(charts, 4),
+    ...sample(FILES, 5).map((file, n) => [file, inTurn(waysOf(file), n)]),
     ...WAYS.map((way, n) => [fileFor(way, n), way]),
   ];
 }

@@ -30,7 +30,7 @@ const SEARCHED = process.env.SWEEP
   ? BUILT_IN_PUZZLES
   : sample(
       BUILT_IN_PUZZLES.filter((entry) => isSmall(entry) && depthFor(entry) <= 3),
-      2,
+      5,
     );
 
 test.each(SEARCHED.map((entry) => [entry.name, depthFor(entry), entry] as const))(
