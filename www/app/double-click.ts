@@ -1,5 +1,8 @@
 // Makes a double click one press. After its first click, *Split* has become *Heal*, or a menu has closed above another button.
 
+/** Controls whose second click does something else even if their label has not changed yet: a switch may wait for its code, and a figure for its run. */
+const CHANGES_LATE = '[role=switch], [data-changes-late]';
+
 /** What a click there does, as far as the reader can tell. `data-repeats` names a control that stays the same although its label changes. */
 function meaningAt(target: Element): string | null {
   const control = target.closest('button, a, [role=button]');
@@ -17,8 +20,7 @@ export function guardDoubleClicks(root: HTMLElement): void {
     if (event.pointerType === 'touch') return;
     const target = event.target as Element;
     if (event.detail === 1) first = meaningAt(target);
-    // A switch does the opposite each time, also while it still waits for its code to load.
-    if (event.detail !== 2 || (meaningAt(target) === first && !target.closest('[role=switch]'))) return;
+    if (event.detail !== 2 || (meaningAt(target) === first && !target.closest(CHANGES_LATE))) return;
     event.preventDefault();
     event.stopPropagation();
   }

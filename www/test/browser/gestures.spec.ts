@@ -147,15 +147,11 @@ test('the buttons for notable events work with the mouse', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('the tabs of the views, the controls and the help work', async ({ page }) => {
+  test('the drawer, the controls and the help work', async ({ page }) => {
     await open(page);
-    const tabs = page.getByRole('group', { name: 'Second picture' });
-    for (const [tab, shown] of [
-      ['Logs', '[data-picture=logs] > svg'],
-      ['Details', '[data-picture=drawer] > svg'],
-    ] as const) {
-      await tabs.getByRole('button', { name: tab }).tap();
-      await expect(page.locator(shown)).toBeVisible();
+    for (const shown of ['logs', 'drawer']) {
+      await page.locator('.opens-drawer').tap();
+      await expect(page.locator(`[data-picture=${shown}] > svg`)).toBeVisible();
     }
     await expect((await openDrawer(page, 'Events')).locator('#events')).toBeVisible();
     await expect(server(page, /^S1, /)).toBeVisible();

@@ -51,11 +51,11 @@ test('in six clicks, an entry is on the leader alone, then beside another, then 
   await expect(leader(page)).toBeVisible();
   await control(page, /^Write x=3$/).click();
   await expect(entries(page, /^S\d entry 4, term \d+: x=3,/)).toHaveCount(4);
-  await expect(entries(page, /^S[1245] entry 3, term \d+: no-op,/)).toHaveCount(4);
+  await expect(entries(page, /^S[1245] entry 3, term \d+: t\d+, no-op,/)).toHaveCount(4);
   await expect(lost).toHaveAccessibleName(/^S3 entry 3, term 1: x=2/);
 
   await control(page, /^Restart S3$/).click();
-  await expect(entries(page, /^S3 entry 3, term \d+: no-op,/)).toBeVisible();
+  await expect(entries(page, /^S3 entry 3, term \d+: t\d+, no-op,/)).toBeVisible();
   await expect(lost).toHaveCount(0);
 });
 

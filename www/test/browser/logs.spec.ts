@@ -63,11 +63,11 @@ test('a long log scrolls with keys, wheel and pointer, and follows new entries a
 
 // One page back is fewer entries where the oldest ones show only their terms, so that their texts come into view.
 for (const [width, height, entries, back, flow] of [
-  [1366, 768, 10, 9, 0],
-  [1366, 768, 8, 5, 1],
+  [1366, 768, 8, 7, 0],
+  [1366, 768, 8, 3, 1],
   [390, 844, 8, 4, 0],
 ] as const)
-  test(`the stage shows ${entries} entries at ${width} px, and scrolls to the earlier ones`, async ({
+  test(`the stage shows ${entries} entries at ${width} px with flow=${flow}, and scrolls to the earlier ones`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -83,7 +83,7 @@ for (const [width, height, entries, back, flow] of [
     const place = await cells.first().boundingBox();
     if (!place) throw new Error('no entry');
     await overview(page).press('Home');
-    await expect(entry(page, /^S2 entry 1, term 1: no-op/)).toBeVisible();
+    await expect(entry(page, /^S2 entry 1, term 1: (t1, )?no-op/)).toBeVisible();
     expect(await cells.count()).toBeGreaterThan(back);
     expect(await cells.first().boundingBox()).toMatchObject({ x: place.x, y: place.y, height: place.height });
     // A drag by three columns selects nothing.

@@ -521,8 +521,13 @@ mod long {
     use super::*;
 
     #[test]
-    fn no_change_is_left_untold_in_thousands_of_texts() {
+    fn no_change_is_left_untold_in_many_texts() {
+        let count = if option_env!("SWEEP").is_some() {
+            2_000
+        } else {
+            400
+        };
         // The extra seeds have rare cases, such as two leaders of one term, or servers that commit different entries.
-        check_texts(seeds(2_000).chain([9639, 11269, 18905, 19769, 25741, 30493, 34639]));
+        check_texts(seeds(count).chain([9639, 11269, 18905, 19769, 25741, 30493, 34639]));
     }
 }

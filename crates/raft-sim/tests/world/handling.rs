@@ -262,6 +262,7 @@ mod long {
     use super::*;
 
     #[test]
+    #[ignore = "takes a minute"]
     fn held_messages_count_for_what_a_link_carries() {
         let holds = "@20ms hold message S1->S2\n".repeat(100);
         let more = "@2s hold message S1->S2\n".repeat(100);

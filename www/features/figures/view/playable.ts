@@ -82,7 +82,7 @@ function readersButtons(
   return html`<div class="figure-controls playable-buttons">
     ${buttons.map(
       ({ label, shortLabel, lines, isWrite }, index) =>
-        html`<button type="button" class="button primary" aria-label=${label} aria-disabled=${lines === null} data-repeats=${isWrite ? 'write' : nothing}
+        html`<button type="button" class="button primary" aria-label=${label} aria-disabled=${lines === null} data-repeats=${isWrite ? 'write' : nothing} ?data-changes-late=${!isWrite}
           @click=${() => dispatch({ type: 'figureButtonPressed', index })}>${isNarrow ? shortLabel : label}</button>`,
     )}
     <button type="button" class="button reset" aria-disabled=${!isChanged} @click=${() => isChanged && dispatch({ type: 'figureReset' })}>${labelOf(plan, 'Reset')}</button>

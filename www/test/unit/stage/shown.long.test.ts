@@ -432,7 +432,7 @@ describe('lessons', () => {
     ]);
   });
 
-  test.each(sample(LESSONS, 8))(
+  test.each(sample(LESSONS, 16))(
     '$name shows its marks, its conditions and its answers',
     { timeout: 0 },
     async ({ name }) => {

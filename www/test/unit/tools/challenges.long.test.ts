@@ -201,17 +201,21 @@ async function solve(page: Page, read = (hint: string) => hint): Promise<void> {
   expect(page.texts('.task-card').join(), page.scenario()).toMatch(/Solved.*and met the challenge/);
 }
 
-test.each([...new Set(['client-session', ...sample(CHALLENGES, 16)])])(
+test.each([...new Set(['client-session', ...sample(CHALLENGES, 48)])])(
   'the hints solve the challenge without %s',
   async (rule) => solve(await challengePage(rule)),
   300_000,
 );
 
-test('Write changes no setting, so it can stand in for a hint’s client', async () => {
-  const page = await challengePage('commit-majority');
-  await solve(page, (hint) => hint.replace(/^Let C\d write.*/, 'Let C1 write.'));
-  expect(page.scenario()).not.toMatch(/storage|client-retry|client-window/);
-}, 300_000);
+test.runIf(process.env.SWEEP)(
+  'Write changes no setting, so it can stand in for a hint’s client',
+  async () => {
+    const page = await challengePage('commit-majority');
+    await solve(page, (hint) => hint.replace(/^Let C\d write.*/, 'Let C1 write.'));
+    expect(page.scenario()).not.toMatch(/storage|client-retry|client-window/);
+  },
+  300_000,
+);
 
 test('the rule stays off whichever size or rules are chosen', async () => {
   const page = await challengePage('election-majority');

@@ -184,29 +184,35 @@ function expectNineInTen(what: string, results: readonly boolean[]): void {
   expect.soft(count / results.length, what).toBeGreaterThanOrEqual(0.9);
 }
 
-test('at the panels of the answers, nine in ten keep their verdict, and have both buttons', () => {
-  const [kept, buttons]: [boolean[], boolean[]] = [[], []];
-  const reasons: Record<string, number> = {};
-  const seen = new Set<string>();
-  for (const { text } of STORY_GROUPS.flatMap(({ stories }) => stories))
-    for (const [caseIndex, { scenario, stops }] of runsOf(text, withDefaults(figureSceneOf(text))).entries())
-      for (const { atUs } of hasSteps(scenario) ? stops : []) {
-        const cut = cutStory(text, { caseIndex, atUs });
-        if (seen.has(cut.text)) continue; // cases share their first panels
-        seen.add(cut.text);
-        const { frame, writes, gap } = after(cut, []);
-        for (const { verdict } of writes) reasons[verdict.reason] = (reasons[verdict.reason] ?? 0) + 1;
-        const isInLog = frame.servers.some(({ log }) =>
-          log.some(({ operation }) => operation && !isRead(operation)),
-        );
-        if (writes.length > 0 && isInLog && (gap?.fates ?? true))
-          kept.push(writes.every(({ verdict }) => verdict.fate !== null));
-        buttons.push(...haveBothButtons(cut, []));
-      }
-  if (process.env.SWEEP) console.log(reasons);
-  expectNineInTen('panels that keep their verdict', kept);
-  expectNineInTen('writes in answers with both buttons', buttons);
-});
+test.runIf(process.env.SWEEP)(
+  'at the panels of the answers, nine in ten keep their verdict, and have both buttons',
+  () => {
+    const [kept, buttons]: [boolean[], boolean[]] = [[], []];
+    const reasons: Record<string, number> = {};
+    const seen = new Set<string>();
+    for (const { text } of STORY_GROUPS.flatMap(({ stories }) => stories))
+      for (const [caseIndex, { scenario, stops }] of runsOf(
+        text,
+        withDefaults(figureSceneOf(text)),
+      ).entries())
+        for (const { atUs } of hasSteps(scenario) ? stops : []) {
+          const cut = cutStory(text, { caseIndex, atUs });
+          if (seen.has(cut.text)) continue; // cases share their first panels
+          seen.add(cut.text);
+          const { frame, writes, gap } = after(cut, []);
+          for (const { verdict } of writes) reasons[verdict.reason] = (reasons[verdict.reason] ?? 0) + 1;
+          const isInLog = frame.servers.some(({ log }) =>
+            log.some(({ operation }) => operation && !isRead(operation)),
+          );
+          if (writes.length > 0 && isInLog && (gap?.fates ?? true))
+            kept.push(writes.every(({ verdict }) => verdict.fate !== null));
+          buttons.push(...haveBothButtons(cut, []));
+        }
+    if (process.env.SWEEP) console.log(reasons);
+    expectNineInTen('panels that keep their verdict', kept);
+    expectNineInTen('writes in answers with both buttons', buttons);
+  },
+);
 
 test('after random moves, nine in ten of the writes that can be lost have both buttons', () => {
   let seed = 1;

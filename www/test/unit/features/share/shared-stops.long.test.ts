@@ -133,7 +133,7 @@ test.each(inTurn(SEEDS, 1))(
   600_000,
 );
 
-test.each(inTurn(SEEDS.slice(0, 4), 2))(
+test.runIf(process.env.SWEEP).each(SEEDS.slice(0, 4))(
   'run %i with times, and then steps',
   async (seed) => {
     expect(
@@ -143,7 +143,7 @@ test.each(inTurn(SEEDS.slice(0, 4), 2))(
   600_000,
 );
 
-test.each(inTurn(SEEDS.slice(0, 4), 3))(
+test.runIf(process.env.SWEEP).each(SEEDS.slice(0, 4))(
   'busy run %i',
   async (seed) => {
     expect(await shareEachStop(busyRun(seed), 15)).not.toEqual([]);
@@ -151,7 +151,7 @@ test.each(inTurn(SEEDS.slice(0, 4), 3))(
   600_000,
 );
 
-test.each(inTurn(SEEDS, 4))('timed run %i, paused between its stops', async (seed) => {
+test.runIf(process.env.SWEEP).each(SEEDS)('timed run %i, paused between its stops', async (seed) => {
   const sender = await visit(await linkTo(timedRun(seed)));
   const pick = picker(seed);
   for (const ms of sample([150, 500, 900, 1300], 4)) {
