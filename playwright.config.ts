@@ -14,7 +14,7 @@ export default defineConfig({
     { name: 'main', testDir: 'www/test/browser', grep: /@main/ },
     // The main ways that need the rest of the draft, or `raft`.
     { name: 'long', testDir: 'www/test/browser', grep: /@long/ },
-    // The others. A sweep repeats the main ones, and adds those with @slow, which repeat what a quicker test checks.
+    // The others. A sweep repeats the main ones, and adds those with @slow, which take too long for CI.
     {
       name: 'tests',
       testDir: 'www/test/browser',

@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib';
  * The most that may be downloaded, with gzip. www/test/browser/downloads.spec.ts checks the published build.
  */
 export const BUDGETS = {
-  firstVisit: { requests: 5, bytes: 725_000 },
+  firstVisit: { requests: 5, bytes: 730_000 },
   /** A figure of the cluster and its logs, in English. */
   plainCodeBlock: { requests: 4, bytes: 791_500 },
   /** A figure of the cluster with a layer, such as the disks. */

@@ -278,6 +278,7 @@ function linkWith(options: RunOptions, shown: SceneLink, props: ShareProps): Sce
   // More… stays open after a move. Without a group, it would only hide the moves from the recipient.
   const hidesMoves = stagePanelOf(props.state) === 'more' && props.state.scene.group === null;
   if (hidesMoves) moment.mode = modeOf('play');
+  if (!opensStage(view)) delete moment.hasFlow;
   const look: StatedScene = {
     ...(view !== withDefaults({ mode }).view && { view }),
     ...(embeds && explores && view === 'stage' && { controls: 'explore' }),

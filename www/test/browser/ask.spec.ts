@@ -61,7 +61,7 @@ test('the keyboard edits the table, and Back of the browser returns from an answ
   await expect(cell(page, 'S1, index 3, term 2')).toBeVisible();
 });
 
-test('the reader switches the reading of a table, and marks a server as down', async ({ page }) => {
+test('the reader switches the reading of a table, and marks a server as down @slow', async ({ page }) => {
   await page.goto('./?logs=1/1/1');
   await button(page, 'Type or paste…').click();
   await page.getByRole('textbox', { name: 'Logs as text' }).fill('S1: 1.1 2.1\nS2: 1.1\nS3: 1.1');
@@ -126,7 +126,7 @@ test('a question without its answers is a picture, a link, a frame and an elemen
   close();
 });
 
-freshTest('the view and its module load when it is first used', async ({ page }) => {
+freshTest('the view and its module load when it is first used @slow', async ({ page }) => {
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
   await openIntro(page);
@@ -147,7 +147,7 @@ const SCREENS = [
 ] as const;
 
 for (const [width, height, colorScheme] of sample(SCREENS, 4))
-  test(`no text collides, and each part has its role, at ${width}×${height}`, async ({ page }) => {
+  test(`no text collides, and each part has its role, at ${width}×${height} @slow`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
     await page.goto('./?logs=figure-7');

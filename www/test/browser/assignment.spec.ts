@@ -110,7 +110,7 @@ async function solveSome(page: Page, link: string): Promise<string> {
   return copy(page, 'Copy my link');
 }
 
-test('a lecturer sets five puzzles, two students hand in, and the key marks them', async ({ page }) => {
+test('a lecturer sets five puzzles, two students hand in, and the key marks them @slow', async ({ page }) => {
   const { link, key } = await setHomework(page);
   const first = await solveAll(page, link);
   await page.evaluate(() => localStorage.clear());
@@ -146,7 +146,7 @@ test('a lecturer sets five puzzles, two students hand in, and the key marks them
   await expect(task(run)).toContainText('Solved in 1 move');
 });
 
-test('an impossible puzzle has the buttons and the rules of a solvable one', async ({ page }) => {
+test('an impossible puzzle has the buttons and the rules of a solvable one @slow', async ({ page }) => {
   const shown: string[][] = [];
   for (const title of ['=Two leaders', '丢失写入']) {
     await page.goto(`./?homework#${released.assignment}`);

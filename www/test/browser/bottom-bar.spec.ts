@@ -61,7 +61,7 @@ test('one drag reaches the start of a long run, and a click returns to its end',
   await expect.poll(() => atUs(page)).toBe(30_000_000);
 });
 
-test('no button moves when Restart appears', async ({ page }) => {
+test('no button moves when Restart appears @slow', async ({ page }) => {
   const places = () =>
     page
       .locator('.control:not([data-control=restart]), .stage-controls > .tool')
@@ -84,7 +84,7 @@ test('no button moves when Restart appears', async ({ page }) => {
   }
 });
 
-test('the next moves leave room for the list of speeds', async ({ page }) => {
+test('the next moves leave room for the list of speeds @slow', async ({ page }) => {
   await page.goto('./?scenario=figure-8-moves');
   const speeds = page.getByRole('combobox', { name: 'Speed' });
   await speeds.selectOption({ label: '1/1000×' });
@@ -105,7 +105,7 @@ test('the Tab key reaches Write before the picture', async ({ page }) => {
   await expect(control(page, 'write')).toBeFocused();
 });
 
-test('a panel opens beside the drawer, whose events stay at the playhead', async ({ page }) => {
+test('a panel opens beside the drawer, whose events stay at the playhead @slow', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto(`./${CRASH}/view=workbench/at=1500ms`);
   await openDrawer(page, 'Events');

@@ -21,7 +21,7 @@ test('a reader switches a rule off, sees the disaster and plays it @long', async
   await expect(page).toHaveURL(/off\+one-vote/);
 });
 
-test('the page is accessible, also with the keyboard and on a phone', async ({ page }) => {
+test('the page is accessible, also with the keyboard and on a phone @slow', async ({ page }) => {
   await page.goto('./?break=one-vote&shortest');
   await expect(page.getByRole('listitem').last()).toContainText('which already had');
   expect(await accessibilityProblems(page)).toEqual([]);
@@ -48,7 +48,7 @@ freshTest('the page searches without workers where they are not allowed @slow', 
   await expect(page.getByRole('heading', { name: 'Two leaders in one term' })).toBeVisible();
 });
 
-freshTest('a rule opens with the story of its answer, and without a search', async ({ page }) => {
+freshTest('a rule opens with the story of its answer, and without a search @slow', async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
   await page.goto('./?break=up-to-date-vote');

@@ -86,7 +86,7 @@ test('a Chinese visitor meets no English from the opening to a shared link', asy
     await press('分享');
     await read('dialog textarea, dialog input');
     await page.keyboard.press('Escape');
-    await press('演示');
+    await press('演练场选项', '演示');
     for (const key of ['PageUp', 'PageDown', 'PageDown']) {
       await page.keyboard.press(key);
       await read('.present');
@@ -102,7 +102,7 @@ test('a Chinese visitor meets no English from the opening to a shared link', asy
   });
 });
 
-test('a puzzle keeps its hint when the language is switched', async ({ page }) => {
+test('a puzzle keeps its hint when the language is switched @slow', async ({ page }) => {
   await page.goto('./?puzzle=lost-write');
   await button(page, '提示').click();
   await expect(page.locator('.task-note')).toContainText('提示');

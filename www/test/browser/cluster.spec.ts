@@ -141,7 +141,7 @@ test('the playhead can be dragged in the timeline and in the space-time diagram'
   await expect.poll(() => timeMs(page)).toBeGreaterThan(there);
 });
 
-test('gestures in the cluster cut links, create partitions and expire timers; the keyboard can do the same', async ({
+test('gestures in the cluster cut links, create partitions and expire timers; the keyboard can do the same @slow', async ({
   page,
 }) => {
   await open(page, 'minority-partition');

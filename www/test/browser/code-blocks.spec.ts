@@ -357,7 +357,9 @@ freshTest('the result of a move stays below the page’s sticky header', async (
   expect((await caption.boundingBox())?.y).toBeGreaterThanOrEqual(96);
 });
 
-test('a reader solves the puzzle in a code block, and the text below it stays in place', async ({ page }) => {
+test('a reader solves the puzzle in a code block, and the text below it stays in place @slow', async ({
+  page,
+}) => {
   const text = readFileSync('examples/puzzle.raft', 'utf8').replace('raft 1\n', '');
   await openPost(
     page,

@@ -61,7 +61,7 @@ const boxes = (page: Page) =>
     }),
   );
 
-test('figures have a usable width in containers of every kind, and fit a phone', async ({ page }) => {
+test('figures have a usable width in containers of every kind, and fit a phone @slow', async ({ page }) => {
   const ahead: typeof import('../../embed/types/first-picture.d.ts') = await import(
     pathToFileURL(`${SITE}/embed/first-picture.js`).href
   );

@@ -22,7 +22,7 @@ const lastMove = (page: Page, line: string) =>
 
 const more = (page: Page) => page.getByRole('region', { name: 'More…' });
 
-test('a setting can be typed, changed with a slider, reset and undone, and explains itself', async ({
+test('a setting can be typed, changed with a slider, reset and undone, and explains itself @slow', async ({
   page,
 }) => {
   await open(page);

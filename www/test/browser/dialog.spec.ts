@@ -75,7 +75,9 @@ test.describe('within another page', () => {
     await expect(page.locator('#before')).toBeFocused();
   });
 
-  test('a dialog that the reader opens takes the focus, but covers only the element', async ({ page }) => {
+  test('a dialog that the reader opens takes the focus, but covers only the element @slow', async ({
+    page,
+  }) => {
     await embed(page, 'view="stage" controls="all"');
     await page.getByRole('button', { name: /^S1, / }).click();
     const card = page.getByRole('region', { name: 'Inspector' });

@@ -122,7 +122,7 @@ test.describe('on the stage', () => {
   test.describe('by touch', () => {
     test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
-    test('the distance of a group is set without covering the cluster', async ({ page }) => {
+    test('the distance of a group is set without covering the cluster @slow', async ({ page }) => {
       await visit(page);
       await expect(page.getByRole('group', { name: 'Story' }).getByRole('combobox')).toHaveCount(0);
       await timeouts(page).tap();

@@ -77,7 +77,9 @@ test('clicks hold all messages, stop before a sync, and wait without elections @
   expect(await textOf(page)).toMatch(/hold all B->A\n.*\nwait 1s without elections\ndeliver all B->A/);
 });
 
-test('the cursor is the playhead, and undo takes back one line or click at a time', async ({ page }) => {
+test('the cursor is the playhead, and undo takes back one line or click at a time @slow', async ({
+  page,
+}) => {
   await openEditor(page);
   await line(page, 'put x=1').click();
   await page.keyboard.press('ArrowDown');
@@ -148,7 +150,9 @@ freshTest('without storage the editor says so, and a reload still keeps the text
   await expect(page.getByRole('alert')).toContainText('no space to store your draft');
 });
 
-test('a reload opens the latest text, even if the browser has lost the history entry', async ({ page }) => {
+test('a reload opens the latest text, even if the browser has lost the history entry @slow', async ({
+  page,
+}) => {
   await openEditor(page, '#raft+1/leader+S1');
   const address = page.url();
   await write(page, 'leader S2 # mine');

@@ -97,7 +97,7 @@ test('all errors are listed, and the changes can be discarded @slow', async ({ p
   await expect(editor).toContainText('# Five servers start');
 });
 
-test('the editor completes words where they are allowed, with an explanation', async ({ page }) => {
+test('the editor completes words where they are allowed, with an explanation @slow', async ({ page }) => {
   await open(page);
   const editor = await openEditor(page);
   await write(editor, 'raft 1\n');

@@ -40,7 +40,9 @@ test('five elements on a page of another origin share one script @long', async (
   close();
 });
 
-test('the address of a frame can name the address of a scenario, a link and a poster', async ({ page }) => {
+test('the address of a frame can name the address of a scenario, a link and a poster @slow', async ({
+  page,
+}) => {
   const scenario = 'raft 1\ntitle Mine\nservers 7\n@1s end\n';
   await page.route('**/mine.raft', (route) => route.fulfill({ body: scenario }));
   await page.goto('./?embed&src=mine.raft&poster=data:,');

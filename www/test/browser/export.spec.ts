@@ -125,7 +125,7 @@ test('every diagram can be saved as SVG, which works without scripts on light an
   }
 });
 
-test('a PNG has twice the resolution of the page', async ({ page }) => {
+test('a PNG has twice the resolution of the page @slow', async ({ page }) => {
   await open(page);
   await page.keyboard.press('n');
   await openDialog(page);

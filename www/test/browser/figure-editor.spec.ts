@@ -210,7 +210,10 @@ test('a GIF plays the clip, can be cancelled, and is refused if it is too long @
   );
 });
 
-test('a figure is copied as an image, and its SVG opens again as a new draft', async ({ page, context }) => {
+test('a figure is copied as an image, and its SVG opens again as a new draft @slow', async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openEditor(page);
   const text = 'raft 1\n#| show: cluster\n# ]]> </metadata> --\nservers A B C\nsay "北京 leads."\nleader A\n';
@@ -238,7 +241,7 @@ test('replaced entries are struck out in a file too', async ({ page }) => {
   expect(strokes).toHaveLength(await page.locator('.figure .removed path').count());
 });
 
-test('each kind of figure has a small picture of the run, and a file is named after a Chinese title', async ({
+test('each kind of figure has a small picture of the run, and a file is named after a Chinese title @slow', async ({
   page,
 }) => {
   await page.goto('./?scenario=leader-crash&figure');

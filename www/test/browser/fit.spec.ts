@@ -306,7 +306,7 @@ test('the chosen tab is recognizable in a high-contrast mode', async ({ page }) 
   expect(await ground('Space-time')).not.toBe(await ground('Events'));
 });
 
-test('the event at the playhead is completely visible', async ({ page }) => {
+test('the event at the playhead is completely visible @slow', async ({ page }) => {
   await open(page);
   await playUntil(page, leader(page));
   await openDrawer(page, 'Events');

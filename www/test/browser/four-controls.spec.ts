@@ -66,7 +66,7 @@ for (const [width, height, tag] of [
     await expect(page.locator('.timeouts .outcome')).toBeInViewport({ ratio: 0.99 });
   });
 
-test('Back returns from an answer to the same moment of the run', async ({ page }) => {
+test('Back returns from an answer to the same moment of the run @slow', async ({ page }) => {
   await skipOpening(page);
   await button(page, /^Crash/).click();
   await stepUntil(page, /x=1 survives/);
@@ -75,6 +75,7 @@ test('Back returns from an answer to the same moment of the run', async ({ page 
     (route) => route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
     { times: 1 },
   );
+  await button(page, /^Explain/).click();
   await page.getByRole('link', { name: 'Why?' }).click();
   await expect(page).toHaveURL(/questions\/up-to-date-vote\.html$/);
   await page.goBack();
@@ -82,7 +83,7 @@ test('Back returns from an answer to the same moment of the run', async ({ page 
   await expect(sentence(page)).toContainText('x=1 survives');
 });
 
-test('a phone has the tools in one menu, and sideways the editor has its text beside the picture', async ({
+test('a phone has the tools in one menu, and sideways the editor has its text beside the picture @slow', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 844, height: 390 });

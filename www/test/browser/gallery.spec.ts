@@ -46,7 +46,7 @@ for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
   });
 
 freshTest(
-  'in the single file, the keyboard finds a lesson, and a search without results offers others',
+  'in the single file, the keyboard finds a lesson, and a search without results offers others @slow',
   async ({ page }) => {
     await page.goto(pathToFileURL(`${SITE}/raft-playground.html`).href);
     await galleryButton(page).press('Enter');

@@ -79,7 +79,7 @@ test('the space-time diagram pans and zooms with wheel, mouse and fingers', asyn
   await changesTicks(() => touch(page, [at(0.4), at(0.6)], [at(0.3), at(0.6)], [at(0.3), at(0.7)]));
 });
 
-test('a finger cuts a link, drags a server into the water, and drags it back', async ({ page }) => {
+test('a finger cuts a link, drags a server into the water, and drags it back @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await open(page);
   const centre = async (name: string) => {

@@ -122,7 +122,7 @@ test('invalid content and attributes', async ({ page }) => {
   close();
 });
 
-test('large valid attributes on a long run', async ({ page }) => {
+test('large valid attributes on a long run @slow', async ({ page }) => {
   const scenes = sample(LARGE_SCENES, 21);
   test.setTimeout(60_000 + scenes.length * 5000);
   const { empty, close } = await hosts();

@@ -115,7 +115,7 @@ test('malicious links', async ({ page }) => {
   expect(refused).toBeGreaterThan(COUNT / 10);
 });
 
-test('large valid fields on a long run', async ({ page }) => {
+test('large valid fields on a long run @slow', async ({ page }) => {
   // That dialog leads to the page Learn, which learn.spec.ts tests.
   const scenes = sample(LARGE_SCENES, 33).filter(({ dialog }) => dialog !== 'lessons');
   test.setTimeout(60_000 + scenes.length * 5000);

@@ -71,7 +71,7 @@ test('a hidden page requests no frames, and continues when it is visible again @
   await expect.poll(async () => (await withinASecond(page)).frames).toBeGreaterThan(5);
 });
 
-test('the stage pauses after two minutes without input, and says so', async ({ page }) => {
+test('the stage pauses after two minutes without input, and says so @slow', async ({ page }) => {
   await counting(page);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=300ms/play=1');

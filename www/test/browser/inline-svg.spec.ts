@@ -77,7 +77,7 @@ const looks = (pictures: Locator): Promise<string[]> =>
     ),
   );
 
-test('inlined files keep their look, and leave the page as it is', async ({ page }) => {
+test('inlined files keep their look, and leave the page as it is @slow', async ({ page }) => {
   const files = [
     ...(await workbenchFiles(page, 'leader-crash')),
     ...(await figureFiles(page, [

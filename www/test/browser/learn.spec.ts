@@ -20,7 +20,7 @@ test.describe('without JavaScript', () => {
   });
 });
 
-test('the addresses and the key of the list of lessons lead to Learn', async ({ page }) => {
+test('the addresses and the key of the list of lessons lead to Learn @slow', async ({ page }) => {
   for (const url of ['./?lesson', './?scenario=leader-crash&dialog=lessons', './#raft+1/dialog=lessons']) {
     await page.goto(url);
     await expect(title(page)).toHaveText('Raft in one evening');
@@ -74,7 +74,7 @@ test('a visitor who leaves the opening for a lesson does not get it again @slow'
   await expect(link(page, 'continue with “Partitions”')).toBeVisible();
 });
 
-test('a chapter and a section of the article link to their topic', async ({ page }) => {
+test('a chapter and a section of the article link to their topic @slow', async ({ page }) => {
   await page.goto('./learn/');
   await link(page, 'Topic: Reads and leases').click();
   await expect(title(page)).toHaveText('Reads and leases');
@@ -88,7 +88,7 @@ test('a chapter and a section of the article link to their topic', async ({ page
   }
 });
 
-test('progress appears from another tab, and travels in a file', async ({ page, context }) => {
+test('progress appears from another tab, and travels in a file @slow', async ({ page, context }) => {
   await page.goto('./learn/');
   expect(await accessibilityProblems(page)).toEqual([]);
   const other = await context.newPage();

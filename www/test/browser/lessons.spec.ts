@@ -70,7 +70,7 @@ async function expectAccessible(page: Page, part: string): Promise<void> {
 }
 
 for (const name of process.env.SWEEP ? LESSONS : ['19-figure-7'])
-  test(`${name}: the keyboard alone leads to the end, and no text is smaller than 16 px`, async ({
+  test(`${name}: the keyboard alone leads to the end, and no text is smaller than 16 px @slow`, async ({
     page,
   }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
@@ -124,7 +124,9 @@ test.describe('by touch', () => {
       });
 });
 
-test('a question is answered in the picture, is played, and counts on its topic’s page', async ({ page }) => {
+test('a question is answered in the picture, is played, and counts on its topic’s page @slow', async ({
+  page,
+}) => {
   await openLesson(page, '09-quorums');
   await goToStep(page, 'Committed by S1, S2 and S3');
   await largeButton(page).click();
@@ -161,7 +163,7 @@ test('a question can be answered beside an embed’s drawer, and Tell me keeps t
   await expect(told(page)).toContainText(/✗ Not quite.*They cannot tell/);
 });
 
-test('a double click and a held key skip no text, and Space plays and pauses', async ({ page }) => {
+test('a double click and a held key skip no text, and Space plays and pauses @slow', async ({ page }) => {
   await openLesson(page, '01-consensus');
   await largeButton(page).dblclick();
   await expect(told(page)).toContainText('Each server keeps a log');

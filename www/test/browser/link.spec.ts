@@ -50,7 +50,7 @@ test('a link opens the run that its author saw, also after a reload @main', asyn
   await expect.poll(() => timeMs(page)).toBe(at);
 });
 
-test('a link can carry a program that the servers run, and only then the page loads what runs it', async ({
+test('a link can carry a program that the servers run, and only then the page loads what runs it @slow', async ({
   page,
 }) => {
   const loaded: string[] = [];

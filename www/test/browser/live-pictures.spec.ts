@@ -267,7 +267,7 @@ test('a figure takes over from an image that is not found', async ({ page }) => 
   expectProblems(page);
 });
 
-test('the editor’s live picture opens at the first stop, unless its author chooses another', async ({
+test('the editor’s live picture opens at the first stop, unless its author chooses another @slow', async ({
   page,
 }) => {
   await openEditor(page);

@@ -117,7 +117,7 @@ test('the lower edge of a leader’s card cuts no row', async ({ page }) => {
   }
 });
 
-test('only the visible entries of long logs are drawn', async ({ page }) => {
+test('only the visible entries of long logs are drawn @slow', async ({ page }) => {
   const drawer = await openLong(page);
   const cells = drawer.locator('svg.logs .entry');
   expect(await cells.count()).toBeLessThan(60);
@@ -128,7 +128,7 @@ test('only the visible entries of long logs are drawn', async ({ page }) => {
   }
 });
 
-test('the inspector shows which servers have an entry and since when it is committed, also if it is not visible', async ({
+test('the inspector shows which servers have an entry and since when it is committed, also if it is not visible @slow', async ({
   page,
 }) => {
   const drawer = await openLong(page);

@@ -67,7 +67,7 @@ for (const viewport of inTurn([LAPTOP, PHONE], 0))
       await expect(page.locator('.stage-analysis').getByText(/x=2 (is|will be) lost/)).toBeInViewport();
     });
 
-    test('the picture, the analysis and the next moves stay in view for ten moves with seven servers', async ({
+    test('the picture, the analysis and the next moves stay in view for ten moves with seven servers @slow', async ({
       page,
     }) => {
       await openCase(page, 7);

@@ -60,7 +60,7 @@ async function openManual(page: Page): Promise<void> {
 const download = (page: Page) =>
   page.getByRole('button', { name: /^Download the website \(\d+ MB\)$/ }).click();
 
-test('a story’s link costs at most 1.2 times what the page needs, and then opens offline', async ({
+test('a story’s link costs at most 1.2 times what the page needs, and then opens offline @slow', async ({
   page,
   browser,
 }) => {

@@ -133,7 +133,9 @@ test.describe('after one visit', () => {
     ] as const,
     1,
   ))
-    test(`storing continues when the network returns, after it failed during ${when}`, async ({ page }) => {
+    test(`storing continues when the network returns, after it failed during ${when} @slow`, async ({
+      page,
+    }) => {
       let isDown = false;
       const first = await serve(SITE, '0', strict, (path) => {
         if (!lastFile.test(path)) return;
@@ -196,7 +198,7 @@ for (const [what, files, paths] of [
   ['own script', /assets\/(\w+-page|shared)-/, [...SIDE_PAGES, '?embed']],
   ['WebAssembly', /\.(wasm|bin)$/, ['./', '?break', '?experiments', '?own', '?embed']],
 ] as const)
-  test(`a page whose ${what} cannot be loaded says so`, async ({ page }) => {
+  test(`a page whose ${what} cannot be loaded says so @slow`, async ({ page }) => {
     await page.route(files, (route) => route.abort());
     for (const path of paths) {
       await page.goto(path);

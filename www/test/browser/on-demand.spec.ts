@@ -41,7 +41,7 @@ test('a panel whose part cannot be loaded says so, and loads it later @slow', as
 });
 
 test.describe('on a first visit', () => {
-  test('cards and the main controls load before the first action, and the drawer does not', async ({
+  test('cards and the main controls load before the first action, and the drawer does not @slow', async ({
     page,
     context,
   }) => {

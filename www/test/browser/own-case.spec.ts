@@ -119,7 +119,7 @@ async function openSharedLink(page: Page): Promise<void> {
 }
 
 for (const { name, size, rules = [], buttons, panels } of sample(CASES, 2))
-  test(`clicks on the stage make a story in which ${name}`, async ({ page }) => {
+  test(`clicks on the stage make a story in which ${name} @slow`, async ({ page }) => {
     await page.goto(`./${OWN_CASE_URL}`);
     if (size) await chooseSize(page, size);
     for (const rule of rules) {
@@ -267,7 +267,7 @@ test('a case with no room for an example links to Ask the logs instead', async (
 freshTest.describe('on a phone', () => {
   freshTest.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  freshTest('a write gets a verdict, which its link and its image keep', async ({ page }) => {
+  freshTest('a write gets a verdict, which its link and its image keep @slow', async ({ page }) => {
     const headline = page.locator('.story-analysis [data-line=writes] b');
     await page.goto(`./${OWN_CASE_URL}`);
     await pressMoves(page, ['Split…', 'S1', 'S2', 'Split off S1 and S2', 'Write x=1']);

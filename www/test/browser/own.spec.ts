@@ -161,7 +161,7 @@ test('a rule about entries is told with the logs, beside the line that did it @s
   await expect(page.locator('.own-note.sent')).toContainText('voteGranted: true');
 });
 
-test('a program comes from a file in any encoding, and earlier versions come back, also on a phone', async ({
+test('a program comes from a file in any encoding, and earlier versions come back, also on a phone @slow', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });

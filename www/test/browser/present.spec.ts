@@ -24,7 +24,9 @@ async function press(page: Page, key: string, times = 1): Promise<void> {
 const smallTexts = async (page: Page) =>
   (await visibleTexts(page)).filter(({ size }) => size < 720 / 40 - 0.05);
 
-test('Present fills the window if full screen is refused, and all of its text is large', async ({ page }) => {
+test('Present fills the window if full screen is refused, and all of its text is large @slow', async ({
+  page,
+}) => {
   await openAt720(page, FIVE_MOVES);
   await page.evaluate(() => {
     document.documentElement.requestFullscreen = () => Promise.reject(new TypeError('Refused'));

@@ -74,7 +74,7 @@ test('the keyboard solves a puzzle, and a screen reader hears its task', async (
   await expect(task(page).getByRole('link', { name: 'Read why' })).toBeFocused();
 });
 
-test('the editor’s puzzle is played on the stage', async ({ page }) => {
+test('the editor’s puzzle is played on the stage @slow', async ({ page }) => {
   await page.goto('./?editor');
   await press(page, 'Examples', 'A puzzle for your readers', /^Play from here/);
   await expect(task(page)).toContainText('Only A and B have x=1.');
@@ -90,7 +90,7 @@ test('a phone’s browser shows the task, the logs and the moves at once', async
     await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 0.9 });
 });
 
-test('the search finds a puzzle, and Back returns to it from Play', async ({ page }) => {
+test('the search finds a puzzle, and Back returns to it from Play @slow', async ({ page }) => {
   await openIntro(page);
   await page.getByRole('combobox', { name: 'Search' }).fill('puzzle three leaders');
   await expect(page.getByRole('option').first()).toContainText('Three leaders');

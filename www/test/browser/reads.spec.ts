@@ -46,7 +46,7 @@ test('all read modes are compared, and a click on a stale read opens its run', a
   await expect(scenarioTitle(page)).toHaveText('Five ways to read');
 });
 
-test('the axis shows the share of reads that were answered within a time, with the pointer and with the arrow keys', async ({
+test('the axis shows the share of reads that were answered within a time, with the pointer and with the arrow keys @slow', async ({
   page,
 }) => {
   await open(page, 'four-ways-to-read');
@@ -64,7 +64,7 @@ test('the axis shows the share of reads that were answered within a time, with t
   await expect(axis).toHaveAttribute('aria-valuetext', /^1\d\d ms: Any server 9\d\.\d %, .*log 9\d\.\d %$/);
 });
 
-test('a button adds reads to a scenario without them, and the comparison follows each change', async ({
+test('a button adds reads to a scenario without them, and the comparison follows each change @slow', async ({
   page,
 }) => {
   await open(page);

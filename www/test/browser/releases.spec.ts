@@ -104,7 +104,9 @@ const lookForRelease = (page: Page) =>
 
 const offer = (page: Page) => page.getByRole('status').filter({ hasText: 'A new version' });
 
-test('a page that stays open keeps working after a new release, and offers to reload', async ({ page }) => {
+test('a page that stays open keeps working after a new release, and offers to reload @slow', async ({
+  page,
+}) => {
   await visit(page);
   publish(2);
   await openEditor(page);
@@ -144,7 +146,7 @@ test('the first release works offline @long', async ({ page }) => {
   expect(await releases(page)).toEqual([1]);
 });
 
-test('Reload works in a second tab, after the first has activated the new release', async ({
+test('Reload works in a second tab, after the first has activated the new release @slow', async ({
   page,
   context,
 }) => {
@@ -160,7 +162,7 @@ test('Reload works in a second tab, after the first has activated the new releas
   }
 });
 
-test('an old page that opens offline keeps its files while a new release waits', async ({ page }) => {
+test('an old page that opens offline keeps its files while a new release waits @slow', async ({ page }) => {
   await visit(page);
   publish(2);
   await lookForRelease(page);
@@ -172,7 +174,9 @@ test('an old page that opens offline keeps its files while a new release waits',
   expectProblems(page); // the browser reports that the server is gone
 });
 
-test('a new release updates the stage and the visited pages, and stores nothing more', async ({ page }) => {
+test('a new release updates the stage and the visited pages, and stores nothing more @slow', async ({
+  page,
+}) => {
   await page.goto(`${server.address}docs/cli.html`);
   await pageIsStored(page);
   await page.goto(`${server.address}?run`);
@@ -196,7 +200,7 @@ test('a new release updates the stage and the visited pages, and stores nothing 
   expectProblems(page);
 });
 
-test('a complete copy survives an interrupted update, and is then updated', async ({ page }) => {
+test('a complete copy survives an interrupted update, and is then updated @slow', async ({ page }) => {
   await visit(page);
   // A page without scripts. The stored release lacks some of the next one's files.
   await page.goto(`${server.address}start/start.css`);
@@ -228,7 +232,9 @@ test('a complete copy survives an interrupted update, and is then updated', asyn
 test.describe('without a service worker', () => {
   test.use({ serviceWorkers: 'block' });
 
-  test('a page without a service worker reloads once when a part of it was replaced', async ({ page }) => {
+  test('a page without a service worker reloads once when a part of it was replaced @slow', async ({
+    page,
+  }) => {
     await page.goto(server.address);
     await ready(page);
     publish(2);

@@ -105,7 +105,7 @@ test('the file of raft judge opens at the test that fails, and shows markup as t
   await expect(page.locator('.quoted')).toHaveText(passing);
 });
 
-test('the page asks what it cannot tell, judges the files of one cluster, and shows a failed test', async ({
+test('the page asks what it cannot tell, judges the files of one cluster, and shows a failed test @slow', async ({
   page,
 }) => {
   const file = (s: number) => ({

@@ -21,7 +21,7 @@ import {
   test,
 } from './page.ts';
 
-test('a refused value is explained at its field', async ({ page }) => {
+test('a refused value is explained at its field @slow', async ({ page }) => {
   await open(page);
   await chooseControls(page, 'Timing');
   await page.getByLabel('Heartbeat', { exact: true }).fill('-5');
@@ -131,7 +131,7 @@ test('clicks lead from an election to a stale read @slow', async ({ page }) => {
   await playUntil(page, server(page, new RegExp(`^${old}, .*follower`)));
 });
 
-test('the keys lead to a stale read, and a command at the end of the run continues playback', async ({
+test('the keys lead to a stale read, and a command at the end of the run continues playback @slow', async ({
   page,
 }) => {
   await open(page);

@@ -28,7 +28,7 @@ for (const path of ['./', 'docs/cli.html'])
     },
   );
 
-test('the keyboard finds a lesson, which opens at the sentence that matched', async ({ page }) => {
+test('the keyboard finds a lesson, which opens at the sentence that matched @slow', async ({ page }) => {
   await open(page);
   await page.keyboard.press('/');
   await page.keyboard.type('matchIndex');
@@ -52,7 +52,7 @@ test('a slash in the editor is text', async ({ page }) => {
   await expect(page.locator('.cm-content')).toContainText('a/b');
 });
 
-test('a query stays text, and one without a match offers the index', async ({ page }) => {
+test('a query stays text, and one without a match offers the index @slow', async ({ page }) => {
   const query = '<zebra>&zzqq;';
   await page.goto(`questions/?q=${encodeURIComponent(query)}`);
   await expect(page.locator('#search-results')).toContainText(`No results for “${query}”.`);

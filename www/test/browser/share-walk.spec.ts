@@ -117,7 +117,7 @@ for (const [n, [seed, [name, url, act, share]]] of sample([...PLACES.entries()],
   });
 
 for (const [name, url] of Object.entries({ 'an answer': PARTITION, 'a story': STORY }))
-  test(`Edit in the header of ${name} opens the variation`, async ({ page }) => {
+  test(`Edit in the header of ${name} opens the variation @slow`, async ({ page }) => {
     await page.goto(url);
     await page.locator('.what-if:visible').nth(1).click();
     await button(page, 'More…').click();
@@ -126,7 +126,7 @@ for (const [name, url] of Object.entries({ 'an answer': PARTITION, 'a story': ST
     await expectText(page).toContain('title What if B crashes?');
   });
 
-freshTest('in a post, Share and Open in the playground send the variation', async ({ page }) => {
+freshTest('in a post, Share and Open in the playground send the variation @slow', async ({ page }) => {
   const { empty, close } = await hosts();
   await page.goto(empty);
   await page.evaluate(() => {
@@ -170,7 +170,7 @@ for (const [name, url] of Object.entries({
   'a link with an answer': `${STORY}/after=1/asked=Why/answers=cluster+leader`,
   'a link with a rule': `${STORY.replace('say+.qTwo.q', 'say')}/after=1/asked=Why/deciding=2/pointed=1`,
 }))
-  freshTest(`the iframe of ${name} is as high as its story`, async ({ page }) => {
+  freshTest(`the iframe of ${name} is as high as its story @slow`, async ({ page }) => {
     await page.goto(url);
     await storyShare(page).click();
     const { src, height } = await copiedFrame(page);
@@ -186,7 +186,7 @@ for (const [name, url] of Object.entries({
     expect(height).toBeLessThan(1.15 * needed);
   });
 
-test('the stage’s image has the sequence diagram that is open', async ({ page }) => {
+test('the stage’s image has the sequence diagram that is open @slow', async ({ page }) => {
   await page.goto('./#raft+1/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/view=stage/at=200ms');
   for (const clicks of [['.client'], ['.flow-cell[aria-label*="append x=1"]', 'text=Show each message']]) {
     for (const selector of clicks) await page.locator(selector).dispatchEvent('click');
@@ -198,7 +198,7 @@ test('the stage’s image has the sequence diagram that is open', async ({ page 
   }
 });
 
-test('the stage’s image has the open sequence diagram of a read mode', async ({ page }) => {
+test('the stage’s image has the open sequence diagram of a read mode @slow', async ({ page }) => {
   await page.goto('./#raft+1/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/view=stage/at=200ms/panel=reads');
   await button(page, 'Show the messages: ReadIndex').click();
   await page.locator('.site-share').click();
@@ -208,7 +208,7 @@ test('the stage’s image has the open sequence diagram of a read mode', async (
   expect(svg).toContain('of 5: still the leader');
 });
 
-test('the link to an answer keeps the follow-up question, also after the player has loaded', async ({
+test('the link to an answer keeps the follow-up question, also after the player has loaded @slow', async ({
   page,
 }) => {
   await page.goto(PARTITION);

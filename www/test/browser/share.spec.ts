@@ -46,7 +46,7 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   await openShareOptions(page);
   await expect(dialog.getByRole('radio', { name: 'This moment' })).toBeChecked();
   await expect(toCopy(page)).toHaveValue(
-    /#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/rest=\d+\/scenario=first-value\/at=[\d.]+ms\/since=0ms\/zoom=0ms\.\.400ms$/,
+    /#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/rest=\d+\/scenario=first-value\/at=[\d.]+ms\/since=0ms\/flow=1\/zoom=0ms\.\.400ms$/,
   );
   await dialog.getByRole('combobox', { name: 'View' }).selectOption('Space-time');
   await expect(toCopy(page)).toHaveValue(/\/view=space-time\//);

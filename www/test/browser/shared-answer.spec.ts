@@ -135,7 +135,7 @@ freshTest(
   },
 );
 
-freshTest('on a phone, a long question leaves its sentence and its rule in view', async ({ page }) => {
+freshTest('on a phone, a long question leaves its sentence and its rule in view @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const run = './#raft+1/0ms+timeout+S2/300ms+C1+put+x=2+via+S2/view=stage/at=345ms/answered=345ms/pointed=1';
   await page.goto(`${run}/answers=cluster/brief=1/asked=${'Is+this+write+safe+now+'.repeat(7)}`);

@@ -73,7 +73,7 @@ test('a stranger who opens the link of a played cell sees the stale answer, and 
   await expect(readCell(stranger, 'Lease', 3)).toHaveAttribute('title', 'S3’s clock is behind');
 });
 
-test('a drag or a held key is one change of a timeout, and the timeline shows the timers', async ({
+test('a drag or a held key is one change of a timeout, and the timeline shows the timers @slow', async ({
   page,
 }) => {
   const panel = await openPanel(page, 'Timeouts');
@@ -108,7 +108,7 @@ test('a drag or a held key is one change of a timeout, and the timeline shows th
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
-  test('a tap moves the nearer end of a range, and all five reads are in view', async ({ page }) => {
+  test('a tap moves the nearer end of a range, and all five reads are in view @slow', async ({ page }) => {
     const panel = await openPanel(page, 'Timeouts');
     const range = panel.getByRole('group', { name: 'Election timeout' });
     await range.locator('.track').tap({ position: { x: 55, y: 16 } });

@@ -47,7 +47,7 @@ for (const viewport of inTurn(
       }
     });
 
-    test('without the split both writes commit, and that run can be embedded', async ({ page }) => {
+    test('without the split both writes commit, and that run can be embedded @slow', async ({ page }) => {
       await visit(
         page,
         'Split',

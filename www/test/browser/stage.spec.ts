@@ -96,7 +96,7 @@ test('a menu next to the selected server offers what can be done there, each wit
   await expect(server(page, /^S3, .*leader/)).toBeVisible();
 });
 
-test('a follower that is cut off says why its entry is not committed', async ({ page }) => {
+test('a follower that is cut off says why its entry is not committed @slow', async ({ page }) => {
   await page.goto('./?embed&view=stage&controls=all&scenario=minority-partition');
   await expect(story(page)).toBeVisible();
   const menu = page.locator('.inspect-card');
@@ -179,7 +179,7 @@ test.describe('the five controls', () => {
   });
 });
 
-test('everything fits and nothing overlaps, also in small windows', async ({ page }) => {
+test('everything fits and nothing overlaps, also in small windows @slow', async ({ page }) => {
   await visit(page);
   await page.keyboard.press('End');
   await expectToFit(page);
@@ -253,7 +253,7 @@ for (const colorScheme of ['light', 'dark'] as const)
     expect.soft(await accessibilityProblems(page), 'with a menu').toEqual([]);
   });
 
-test('a shared stage opens as a stage', async ({ page }) => {
+test('a shared stage opens as a stage @slow', async ({ page }) => {
   await visit(page);
   await chooseScenario(page, 'The leader crashes');
   await page.keyboard.press('ArrowRight');

@@ -85,7 +85,9 @@ for (const [n, size] of [
   { width: 1920, height: 1080 },
 ].entries())
   for (const servers of inTurn([5, 9, 3], n))
-    test(`at ${size.width}×${size.height}, a card moves none of ${servers} servers`, async ({ page }) => {
+    test(`at ${size.width}×${size.height}, a card moves none of ${servers} servers @slow`, async ({
+      page,
+    }) => {
       await page.setViewportSize(size);
       await page.goto(`./#raft+1/servers+${servers}/${WRITE}`);
       await expect(server(page, /^S1, .*leader/)).toBeVisible();
@@ -108,7 +110,7 @@ for (const [n, size] of [
       await expectSteadyCard(() => page.locator('.flow-cell.of-mark').last().click(), '.stage-flow');
     });
 
-freshTest('nothing moves when the analysis arrives, or when its lines change', async ({ page }) => {
+freshTest('nothing moves when the analysis arrives, or when its lines change @slow', async ({ page }) => {
   const cells = () =>
     page
       .locator('.stage-cluster, .stage-logs, .stage-analysis, .stage-flow, .stage-text')
@@ -126,7 +128,7 @@ freshTest('nothing moves when the analysis arrives, or when its lines change', a
   expect(await cells()).toEqual(before);
 });
 
-test('the answer to “What if…” moves no server', async ({ page }) => {
+test('the answer to “What if…” moves no server @slow', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.goto(`./${REFUSED_VOTE}/view=stage/at=300ms/play=0`);
   await expect(server(page, /^S1, .*leader/)).toBeVisible();

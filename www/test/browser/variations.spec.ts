@@ -97,7 +97,7 @@ test('Scenarios leads back to an earlier run @slow', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('taps make a variation, play the rest, and return', async ({ page }) => {
+  test('taps make a variation, play the rest, and return @slow', async ({ page }) => {
     await page.goto(PREPARED);
     for (const name of ['Explain', 'Menu of move 2', 'Instead…', /^Crash/, 'Play the rest'])
       await button(page, name).tap();
