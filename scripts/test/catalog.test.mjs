@@ -59,7 +59,7 @@ const URLS = {
   puzzle: (name) => [`?puzzle=${name}`],
   answer: (name) => [`questions/${name}.html`],
   rule: (name) => [`questions/${name}.html`, `?break=${name}`],
-  scenario: (name) => [`?scenario=${name}&amp;view=stage`],
+  scenario: (name) => [`?scenario=${name}&amp;view=stage&amp;flow=0`],
   experiment: (name) => [`?experiments=${name}`],
 };
 

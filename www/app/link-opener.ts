@@ -35,6 +35,8 @@ import { asFigureOfCases, isReadersRun, showsKnownFuture } from '../stage/scene/
 import type { UrlParts } from '../stage/scene/url.ts';
 import { fieldsIn } from '../stage/scene/url.ts';
 import { problem } from '../stage/state/actions.ts';
+import { hasRoomForFlow, opensForMoves } from '../stage/state/column.ts';
+import { hasGrid } from '../stage/state/flow.ts';
 import type { RunHistory } from '../stage/state/history/history.ts';
 import { scenarioOf, textsOf } from '../stage/state/history/scenarios.ts';
 import { setLanguage, whenLanguageLoads } from '../stage/state/language.ts';
@@ -151,7 +153,9 @@ export class LinkOpener {
           opening.figure ?? this.#figureOf(stated, figureFields(own, fields, isLink, isEmbedded));
         apply({ type: 'figureTextOpened', text: figure });
       }
-      const moment = isResumed && opening.history ? whereLeft(stated, opening.history) : stated;
+      let moment = isResumed && opening.history ? whereLeft(stated, opening.history) : stated;
+      if (opens && leavesColumnToWidth(url, stated) && this.#needsColumn(stated))
+        moment = { ...moment, hasFlow: true };
       const missing = opens ? await this.#restore(moment, text, isCurrent) : [];
       if (!isCurrent()) return;
       this.#run.recorder.save(); // the next action may remove the link's question
@@ -171,6 +175,13 @@ export class LinkOpener {
       if ((opens && !found.problem) || found.problem?.type === 'unknownScenario')
         this.#compare(found).catch(() => {}); // the run of a lesson may be no scenario
     });
+  }
+
+  /** *Move by move* needs its analysis also on a page that is too narrow to open the column for other links. */
+  #needsColumn(stated: StatedScene): boolean {
+    const state = { ...this.#store.state, scene: withDefaults(stated) };
+    const isClosed = hasGrid(state) && !hasRoomForFlow(state);
+    return isClosed && isMoveByMove(this.#run.scenario) && opensForMoves(state);
   }
 
   /** The text of the figure that has just opened. */

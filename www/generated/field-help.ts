@@ -22,7 +22,7 @@ export const FIELD_HELP: Readonly<Record<string, string>> = {
   'speed': "The ratio of simulated time to real time, from 0.001 to 10. An attribute also takes a fraction. The default is 1/10, and with view=stage a pace at which its captions can be read.",
   'since': "Offers a replay from this time to at. If both are the same, the replay ends at watched.",
   'select': "Selects a server (S2), client (C1), entry (S2.3), network link (S1-S2), event (event.57) or message (message.12.57 is message 12, sent by event 57). In the message flow, round.55 is the row that begins with event 55, and message.12.57.55 a message in that row.",
-  'flow': "Opens or closes the column of Explain on the full stage, with the analysis and the message flow. Share always writes it. Without it, the column is open from a width of 1,200 px. A figure uses show: flow.",
+  'flow': "Opens or closes the column of Explain on the full stage, with the analysis and the message flow. Share always writes it. Without it, the column is open from a width of 1,200 px, and for Move by move from 960 px. A figure uses show: flow.",
   'analysis': "The analysis in that column. auto (the default) shows its most important line, all opens the column with all four, and none leaves it out.",
   'drawer': "The open tab of the drawer below the full stage. With view=workbench, the default is space-time.",
   'lanes': "An alias of drawer=timers.",

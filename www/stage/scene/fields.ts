@@ -133,7 +133,7 @@ export const FIELDS = {
     sinceUs: optional('since', TIME),
     /** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
     selection: optional('select', SELECTION),
-    /** Opens or closes the column of *Explain* on the full stage, with the analysis and the message flow. *Share* always writes it. Without it, the column is open from a width of 1,200 px. A figure uses `show: flow`. */
+    /** Opens or closes the column of *Explain* on the full stage, with the analysis and the message flow. *Share* always writes it. Without it, the column is open from a width of 1,200 px, and for *Move by move* from 960 px. A figure uses `show: flow`. */
     hasFlow: optional('flow', FLAG),
     /** The analysis in that column. `auto` (the default) shows its most important line, `all` opens the column with all four, and `none` leaves it out. */
     analysis: field('analysis', oneOf(['auto', 'all', 'none']), 'auto'),

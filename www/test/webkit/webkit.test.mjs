@@ -74,7 +74,7 @@ describe('WebKitGTK', { skip: BINARY === undefined && 'WebKitGTK is not installe
 
   pageTest(
     'a link has the same fingerprint as on the command line',
-    '#raft+1/seed+7/0ms+load+C1+put+every+50ms/1s+crash+leader/3s+end/view=stage/at=900ms',
+    '#raft+1/seed+7/0ms+load+C1+put+every+50ms/1s+crash+leader/3s+end/view=stage/flow=1/at=900ms',
     async () => {
       await app.box('.analysis-line'); // the bottom bar has its final place once the stage's other parts have loaded
       await app.click('button', /^Timeouts$/); // after any change, the URL of a paused run gets its fingerprint

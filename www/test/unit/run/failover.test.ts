@@ -44,9 +44,13 @@ test.each([
   ['a rule is off', '@300ms off up-to-date-vote\n@400ms crash S3'],
   ['a disk was wiped', '@300ms wipe S1\n@400ms crash S3'],
   ['a follower has crashed', '@400ms crash S1'],
-  ['the new leader has a write', '@400ms crash S3\n@401ms timeout S1\n@1s C1 put x=2 via S1'],
 ])('it says nothing about the write if %s', (_, script) => {
   expect(after(WRITE + script).sentence()).toMatch(/^S\d is the leader in term/);
+});
+
+test('a write to the new leader takes the place of the earlier one', () => {
+  const page = after(`${WRITE}@400ms crash S3\n@401ms timeout S1\n@1s C1 put x=2 via S1`);
+  expect(page.sentence()).toBe('x=2 is committed. Four of five servers are still a majority.');
 });
 
 test('it suggests no crash that would leave too few servers', () => {

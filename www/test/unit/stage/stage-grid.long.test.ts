@@ -121,3 +121,9 @@ test.each([
   else expect(partsOf(page)).toBe('logs summary flow');
   expect(linksOf(page)).not.toContain('See the messages');
 });
+
+test('a link to Move by move has its analysis on a small laptop too', async () => {
+  const link = '#raft+1/leader+S1/start/move-by-move/view=stage';
+  expect(partsOf(await drawnPage(link, { width: 1024, height: 700 }))).toBe('logs summary flow');
+  expect(partsOf(await drawnPage(`${link}/flow=0`, { width: 1024, height: 700 }))).toBe('logs');
+});
