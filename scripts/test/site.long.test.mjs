@@ -23,6 +23,7 @@ const ADDRESS = { homepage: 'https://someone.example/raft/', repository: 'https:
 const BUILT = ['index.html', 'embed/markdown.js'];
 /** What the playground opens, by the parameter of its address. */
 const OPENS = {
+  flow: (value) => value === '0' || value === '1',
   scenario: (name) => existsSync(`scenarios/${name}.raft`),
   lesson: (name) => name === '' || existsSync(`lessons/${name}/lesson.md`),
   puzzle: (name) => name === '' || existsSync(`puzzles/${name}.md`),

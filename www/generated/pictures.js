@@ -15252,7 +15252,7 @@ ${[...lines, ...below].join("\n")}
 		if (!leader || rival || !isAboutSides(frame) || problemOf(frame) !== null) return null;
 		const entry = leader.log.at(-1);
 		if (entry?.kind !== "command" || entry.index !== leader.lastIndex || entry.index > leader.commitIndex) return null;
-		if (!frame.clients.some(({ last }) => last?.outcome === "ok" && last.invokedUs >= commandedUs && operationLabel(last.operation) === entry.text)) return null;
+		if (!frame.clients.some(({ last }) => last?.outcome === "ok" && last.invokedUs === commandedUs && operationLabel(last.operation) === entry.text)) return null;
 		const { phrases, claims, repeatsAnalysis } = outcome$1(frame);
 		return {
 			...narrated(phraseOf("# is committed", entryName(entry.text)), ...phrases?.asides ?? []),

@@ -45,6 +45,7 @@ export function* playCases(
 ): Sliced {
   const start = new Rehearsal(session);
   try {
+    start.wait(1); // a link returns to the table's moment, which must not contain the first move
     const obstacle = yield* unlessRefused(prepare(start, key));
     for (const name of CASE_NAMES) {
       report(name, obstacle ?? (yield* unlessRefused(playCase(name, start, key))));

@@ -181,7 +181,7 @@ export function writeOutcome(frame: Frame, commandedUs: number): Statement | nul
   const isLastCommand = frame.clients.some(
     ({ last }) =>
       last?.outcome === 'ok' &&
-      last.invokedUs >= commandedUs &&
+      last.invokedUs === commandedUs &&
       operationLabel(last.operation) === entry.text,
   );
   if (!isLastCommand) return null;

@@ -30,7 +30,7 @@ test('after the first story, each control names what it does, and the stage tell
       "C1 asks S3 to write x=11.",
       "S3 adds x=11 to its log. It is not committed yet.",
       "x=11 is committed: a majority has it on disk. S3 has answered C1.",
-      "S3 is the leader in term 1. All five servers have the same log.",
+      "x=11 is committed. All five servers have the same log.",
     ]
   `);
   expect(press('crash')).toMatchInlineSnapshot(`
