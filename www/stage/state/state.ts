@@ -63,7 +63,7 @@ export interface Host {
   readonly isPinned: boolean;
   /** Whether the reader prefers reduced motion. */
   readonly prefersStill: boolean;
-  /** Whether the visitor has last left *Explain* open. `null` in an embed, and after a link without the field `flow`. */
+  /** Whether the visitor left *Explain* open last time. `null` in an embed, and after a link without the field `flow`. */
   readonly prefersColumn: boolean | null;
   /** Whether a diagram is being drawn for a file. */
   readonly isFile?: boolean;

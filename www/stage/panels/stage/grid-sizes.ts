@@ -27,7 +27,7 @@ const CLUSTER = {
   task: { width: 338, height: 270 },
 };
 
-/** The smallest cluster whose circles spell out their terms. A phone rather scales it down this far than do without them. */
+/** The smallest cluster whose circles spell out their terms. To keep those words, a phone scales it down as far as `LEAST_ZOOM`. */
 const PHONE_CLUSTER: Size = { width: 330, height: 290 };
 const LEAST_ZOOM = 0.9;
 
