@@ -7,17 +7,17 @@ import { notesHtml, proseHtml } from './answer-prose.mjs';
 import { escaped } from './html.mjs';
 import { editorUrl } from './live-figures.mjs';
 
-/** @import { DrawnStory } from '../../www/embed/ahead/answer.ts' */
+/** @import { DrawnFrame, DrawnStory } from '../../www/embed/ahead/answer.ts' */
 /** @import { Answer } from './answers.mjs' */
 /** @import { Drawer } from './question-pages.mjs' */
 /** @import { LinkGroup } from './answer-links.mjs' */
 
-/** @type {(answer: Answer, story: DrawnStory | undefined, links: LinkGroup[], drawer: Drawer) => string} */
-export function answerHtml(answer, story, links, { headerHtml }) {
+/** @type {(answer: Answer, story: DrawnStory | undefined, links: LinkGroup[], drawer: Drawer, frame?: DrawnFrame) => string} */
+export function answerHtml(answer, story, links, { headerHtml }, frame) {
   const { slug, topic, title, lead } = answer;
   const text = storyTextOf(answer);
   const trail = `<a href="./">Questions</a> › <a href="../${topicUrl(topic.slug)}">${escaped(topic.title)}</a>`;
-  const data = { slug, title, alt: story?.alt ?? title, ...story?.sharing };
+  const data = { slug, title, alt: story?.alt ?? title, ...story?.sharing, ...frame?.sharing };
   const attributes = Object.entries(data).map(([name, value]) => `data-${name}="${escaped(String(value))}"`);
   return `<main class="answer">
 <div class="story-page">

@@ -7,6 +7,7 @@ const PLAYGROUND = [
   ['learn', 'Learn', 'learn/'],
   ['puzzles', 'Puzzles', '?puzzles'],
   ['questions', 'Questions', 'questions/'],
+  ['figures', 'Figures', 'figures/'],
 ];
 /** A tool also has a line that says what it is. */
 const TOOLS = [

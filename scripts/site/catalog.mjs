@@ -5,6 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { anchorOf, normalized, parseTopicFile } from '../../www/run/scenario/answer-file.mjs';
 import { Stop } from '../tasks/shell.mjs';
+import { figureText } from './article-text.mjs';
 
 /** @import { TopicFile } from '../../www/run/scenario/answer-file.mjs' */
 /** @import { EveningItem, TopicGroup } from '../../www/run/scenario/topics.ts' */
@@ -15,6 +16,7 @@ const ARTICLE = 'www/site/start/article.md';
 /** The files that a line of each kind stands for. A section has none: it is a heading of the article. */
 const FILES = {
   section: [],
+  figure: ['figures/NAME.raft'],
   lesson: ['lessons/NAME/lesson.md'],
   puzzle: ['puzzles/NAME.md'],
   rule: ['scenarios/broken/NAME.raft', 'questions/NAME.md'],
@@ -170,6 +172,24 @@ export function sectionGroups() {
   const titles = headings();
   return groupsOf(['section'], ({ name, isListed }) => ({ name, title: titles.get(name) ?? '', isListed }));
 }
+
+export const figureGroups = () =>
+  groupsOf(['figure'], (row) => ({
+    name: row.name,
+    title: scenarioTitle(row),
+    text: figureText(`figures/${row.name}.raft`),
+  }));
+
+/** What the search knows about each figure. */
+export const figureSummaries = () =>
+  itemsOf(
+    groupsOf(['figure'], (row) => ({
+      name: row.name,
+      title: scenarioTitle(row),
+      caption: fieldOf(row, /^#\| caption: (.+)$/m, '#| caption: What the figure shows.'),
+      keywords: fieldOf(row, /^# keywords: (.+)$/m, '# keywords: split vote, tie').split(', '),
+    })),
+  );
 
 export const lessonGroups = () =>
   groupsOf(['lesson'], (row) => ({

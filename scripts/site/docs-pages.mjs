@@ -48,7 +48,10 @@ const PLACEHOLDER = 'https://your.host/raft/';
 /** And this for the repository on GitHub. */
 const REPOSITORY = 'OWNER/raft-playground';
 
-const ARTICLES = new Map(EDITIONS.map(({ source, path }) => [source, `${path}index.html`]));
+const ARTICLES = new Map([
+  ...EDITIONS.map(({ source, path }) => [source, `${path}index.html`]),
+  ['figures', 'figures/index.html'],
+]);
 
 const TITLES = Object.assign({}, ...Object.values(CONTENTS));
 
@@ -161,7 +164,9 @@ async function render(text, place, prerenderer) {
         // Without a class, markdown.js would turn a scenario into a figure.
         const block = `<pre tabindex="0"><code class="verbatim">${highlighted(code, lang)}\n</code></pre>`;
         const edit =
-          lang === 'raft' ? `<a class="edit" href="${editorUrl(`${code}\n`, place.path)}">Edit</a>` : '';
+          lang === 'raft' && !figure
+            ? `<a class="edit" href="${editorUrl(`${code}\n`, place.path)}">Edit</a>`
+            : '';
         const listing = `<div class="listing">${block}<div class="code-actions">${edit}</div></div>\n`;
         return figure ? `<div class="example">${listing}${figure}</div>\n` : listing;
       },

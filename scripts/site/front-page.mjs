@@ -5,6 +5,7 @@ import { Marked } from 'marked';
 import { SCENARIOS_LABELS } from '../../www/base/translations/zh/scenarios.ts';
 import { articleText } from './article-text.mjs';
 import { sectionGroups } from './catalog.mjs';
+import { figureWords, translatedFigure } from './figure-translation.mjs';
 import { escaped, GENERAL_PREVIEW, htmlPage, upFrom } from './html.mjs';
 import { FIGURE_STYLES, figuresHead, liveFigure } from './live-figures.mjs';
 
@@ -52,7 +53,12 @@ export const siteStyles = () => SHEETS.map((name) => readFileSync(`www/${name}.c
 export async function writeFrontPage(site, address, prerenderer) {
   for (const { source, contentsTitle, topicLine, ...edition } of EDITIONS) {
     const up = upFrom(edition.path);
-    const article = await articleHtml({ source, path: edition.path }, contentsTitle, topicLine, prerenderer);
+    const article = await articleHtml(
+      { source, path: edition.path, lang: edition.lang },
+      contentsTitle,
+      topicLine,
+      prerenderer,
+    );
     const head = [
       // Search engines accept only absolute URLs here.
       ...EDITIONS.map(
@@ -80,7 +86,7 @@ export async function writeFrontPage(site, address, prerenderer) {
 const TEXT_SIZE = 19;
 
 /** The N of each figure's anchor `#fig-N`, from top to bottom. Other websites link to them, so a new figure takes the next unused number. */
-const FIGURE_NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 18, 19, 17];
+const FIGURE_NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 20, 12, 13, 14, 15, 16, 18, 19, 17];
 
 async function articleHtml(page, contentsTitle, topicLine, prerenderer) {
   const marked = new Marked({ renderer: { heading } });
@@ -90,11 +96,12 @@ async function articleHtml(page, contentsTitle, topicLine, prerenderer) {
     throw new Error(
       `${page.source} has ${blocks.length} figures. Update FIGURE_NUMBERS in scripts/site/front-page.mjs.`,
     );
-  for (const [at, block] of blocks.entries())
-    Object.assign(block, {
-      type: 'html',
-      text: await liveFigure(block.text, FIGURE_NUMBERS[at], page, prerenderer, TEXT_SIZE),
-    });
+  for (const [at, block] of blocks.entries()) {
+    const text = translatedFigure(block.text, page.lang, figureWords(page.lang));
+    // The article's own words take the place of the caption. A copy keeps it.
+    const html = await liveFigure(text, FIGURE_NUMBERS[at], page, prerenderer, TEXT_SIZE, { caption: '' });
+    Object.assign(block, { type: 'html', text: html });
+  }
   const sections = tokens.filter(isSection);
   addTopicLinks(tokens, topicLine);
   tokens.splice(tokens.indexOf(sections[0]), 0, { type: 'html', text: contents(contentsTitle, sections) });

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { t, withLabels } from '../../www/base/translations/t.ts';
 import { LEARN_PAGE_LABELS } from '../../www/site/learn/chinese.ts';
 import { Stop } from '../tasks/shell.mjs';
+import { translatedFigure } from './figure-translation.mjs';
 import { anchorOf } from './front-page.mjs';
 import { escaped, upFrom } from './html.mjs';
 
@@ -83,10 +84,7 @@ export const editionLink = (file, { lang }) =>
  *
  * @type {(story: string, edition: Edition) => string}
  */
-export const storyIn = (story, { t, lang }) =>
-  story
-    .replace(/(?<=").+(?=")|(?<=^#\| names:.*C\d=)\w+/gm, (text) => t(text))
-    .replace(/^raft 1\n/m, `$&#| lang: ${lang}\n`);
+export const storyIn = (story, { t, lang }) => translatedFigure(story, lang, t);
 
 /** @type {(still: DrawnStill | undefined) => string} */
 export const figureHtml = (still) =>

@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
+import { figureWords } from './figure-translation.mjs';
 import { escaped, upFrom } from './html.mjs';
 
 export const FIGURE_STYLES = 'start/figures.css';
@@ -28,7 +29,7 @@ export function figuresHead(site, path) {
  *
  * @param {string} text
  * @param {number} number of the figure on its page, from 1
- * @param {{ source: string, path: string }} page
+ * @param {{ source: string, path: string, lang?: string }} page
  * @param {typeof import('../../www/embed/types/first-picture.d.ts')} prerenderer
  * @param {number} textSize
  * @param {Record<string, string>} fields override those of the text
@@ -36,7 +37,24 @@ export function figuresHead(site, path) {
 export async function liveFigure(text, number, page, prerenderer, textSize = 16, fields = {}) {
   const picture = await prerendered({ ...fields, text, textSize }, `figure ${number}`, page, prerenderer);
   const attributes = Object.entries(fields).map(([name, value]) => ` ${name}="${escaped(value)}"`);
-  return `<figure><raft-playground id="fig-${number}"${attributes.join('')}><pre hidden>${escaped(text)}</pre>${picture}</raft-playground></figure>\n`;
+  // What is copied opens at the same moment.
+  const links = figureLinks(
+    fields.at ? `${text.trimEnd()}\n#| at: ${fields.at}\n` : text,
+    page.path,
+    page.lang,
+  );
+  return `<figure><raft-playground id="fig-${number}"${attributes.join('')}><pre hidden>${escaped(text)}</pre>${picture}</raft-playground>${links}</figure>\n`;
+}
+
+/**
+ * *Embed* and *Edit*, which every figure on the website has.
+ *
+ * @type {(text: string, path: string, lang?: string) => string}
+ */
+export function figureLinks(text, path, lang = 'en') {
+  const t = figureWords(lang);
+  const [editor, fragment] = [`${upFrom(path)}?editor`, fragmentOf(text)];
+  return `<p class="figure-links"><a href="${editor}&amp;export=embed${fragment}">${t('Embed')}</a> <a href="${editor}${fragment}">${t('Edit')}</a></p>`;
 }
 
 /** The HTML of a figure's first picture. It needs no script. `name` says in an error which figure is wrong. */

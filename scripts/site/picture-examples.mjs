@@ -17,6 +17,14 @@ const UNSYNCED = `servers A B C
 leader A
 put x=1 to B until received`;
 
+const DIVERGED = `servers A B
+set no-op off
+begin A log 1 1 3
+begin B log 1 1 2
+elect A
+replicate until AppendEntriesReply
+continue until AppendEntriesReply`;
+
 const ISOLATED = `servers A B C
 leader A
 put x=1
@@ -88,9 +96,15 @@ const EXAMPLES = {
   'logs values': [BEHIND, 'Logs with the values that each server stores'],
   'logs state': [BEHIND, 'Logs with an arrow to each server’s state machine'],
   'logs disks': [UNSYNCED, 'Logs with a line under the entries on disk. B’s last entry is not on disk yet'],
+  'logs shelves': [
+    UNSYNCED,
+    'Two shelves for each server. B’s last entry is in memory, and not yet on its disk',
+  ],
+  'logs repair': [DIVERGED, 'Two logs. The follower has refused entry 3, and entry 2 matches'],
   terms: [BEHIND, 'Three logs whose entries show only their terms'],
   'terms indexes': [BEHIND, 'The terms of three logs, with markers for nextIndex and matchIndex'],
   'terms disks': [UNSYNCED, 'The terms of three logs, with a line under the entries on disk'],
+  'terms repair': [DIVERGED, 'The terms of two logs. The follower has refused entry 3, and entry 2 matches'],
   roles: [
     'servers A B C\nleader A\ntimeout C to nobody',
     'Follower, candidate and leader, with a server in each role',

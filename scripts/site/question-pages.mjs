@@ -88,10 +88,13 @@ export async function writeQuestions(site, drawer, { address = projectAddress(),
 export async function writeAnswer(site, answer, links, drawer, { only, hasPreviews, address }) {
   const { slug, title, lead } = answer;
   const folder = `${site}/questions`;
-  for (const name of ['pictures/narrow', 'previews']) mkdirSync(`${folder}/${name}`, { recursive: true });
+  for (const name of ['pictures/narrow', 'pictures/frame', 'previews'])
+    mkdirSync(`${folder}/${name}`, { recursive: true });
   const story = !only || only.includes(slug) ? await draw(answer, drawer) : undefined;
   const still = story && decisiveStill(answer, story);
-  if (story) {
+  const frame = story && (await drawer.drawFrame(answer, answer.preview ?? story.stills.length, story));
+  if (story && frame) {
+    writeFileSync(`${folder}/pictures/frame/${slug}.svg`, frame.file);
     writeFileSync(`${folder}/pictures/${slug}.svg`, story.files.wide);
     writeFileSync(`${folder}/pictures/narrow/${slug}.svg`, story.files.narrow);
   }
@@ -108,7 +111,7 @@ export async function writeAnswer(site, answer, links, drawer, { only, hasPrevie
     ...preview,
     current: 'questions',
     head: `${styles('answer', drawer)}\n    <script type="module" src="answer.js"></script>`,
-    body: answerHtml(answer, story, links, drawer),
+    body: answerHtml(answer, story, links, drawer, frame),
   };
   writeFileSync(`${site}/${page.path}`, htmlPage(page, address?.homepage));
 }

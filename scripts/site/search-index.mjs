@@ -6,7 +6,7 @@ import { marked } from 'marked';
 import { topicUrl } from '../../www/run/scenario/topics.ts';
 import { readAnswers } from './answers.mjs';
 import { bundleScript, importBundled } from './bundle-script.mjs';
-import { answerGroups, readTopics } from './catalog.mjs';
+import { answerGroups, figureSummaries, readTopics } from './catalog.mjs';
 import { CONTENTS, CONTRIBUTORS } from './docs-contents.mjs';
 import { EDITIONS } from './front-page.mjs';
 import { FIRST_ANSWERS } from './question-index.mjs';
@@ -27,6 +27,7 @@ export async function writeSearch(site, manual) {
     answers: answerEntries(),
     topics: topicEntries(),
     article,
+    figures: figureEntries(),
     lessons,
     scenarios,
     puzzles,
@@ -50,6 +51,17 @@ export const topicEntries = () =>
     title,
     keywords,
     passages: [{ text: plain(lead) }],
+  }));
+
+/** @returns {SearchEntry[]} */
+export const figureEntries = () =>
+  figureSummaries().map(({ name, title, caption, keywords }) => ({
+    name,
+    url: `figures/#${name}`,
+    title,
+    keywords,
+    passages: [{ text: caption }],
+    context: ['figure', 'diagram', 'animation', 'embed'],
   }));
 
 export function answerEntries() {
@@ -106,7 +118,7 @@ function manualEntries({ source, path, title, html }) {
 }
 
 const NOT_PROSE =
-  /<figure>.*?<\/raft-playground>|<(template|nav|thead)\b.*?<\/\1>|<(\w+) class="(?:code-actions|to-topic)".*?<\/\2>|<a class="(?:edit|button).*?<\/a>/gs;
+  /<figure>.*?<\/raft-playground>|<(template|nav|thead)\b.*?<\/\1>|<(\w+) class="(?:code-actions|to-topic|figure-links)".*?<\/\2>|<a class="(?:edit|button).*?<\/a>/gs;
 const SECTION = /<h\d(?: id="([^"]*)")?>(.*?)<\/h\d>(.*?)(?=<h\d|$)/gs;
 
 /**

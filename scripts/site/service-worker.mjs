@@ -22,6 +22,7 @@ const STORED = [
   'start/*.{html,css}',
   'start/*/*.html',
   'start/pictures/**/*.svg',
+  'figures/**/*.{html,css,js}',
   'docs/**/*.{html,svg,js}',
   'learn/**/*.{html,css,js,json}',
   '{questions/*.{html,css,js},questions/pictures/**/*.svg,search/*}',

@@ -1,10 +1,11 @@
-// The website around the playground: the front page, a page for each link that people share, and the documentation.
+// The website around the playground: the front page, the figures, a page for each link that people share, and the documentation.
 
 import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { readAnswers } from './answers.mjs';
 import { coursePaths } from './course-pages.mjs';
 import { writeDocs } from './docs-pages.mjs';
+import { writeFiguresPages } from './figures-page.mjs';
 import { writeFrontPage } from './front-page.mjs';
 import { canonicalUrl, notFoundPage } from './html.mjs';
 import { writeLinkPages } from './link-pages.mjs';
@@ -12,7 +13,7 @@ import { projectAddress } from './project-address.mjs';
 import { writeSearch } from './search-index.mjs';
 
 /**
- * Writes `start/` and `docs/`. If the address of the website is known, search engines get a list of all pages.
+ * Writes `start/`, `figures/` and `docs/`. If the address of the website is known, search engines get a list of all pages.
  *
  * @param {string} site the folder of the website
  * @param [prerenderer] draws the figures; by default, the one that was built into `site`
@@ -23,6 +24,7 @@ export async function writeSite(site, address = projectAddress(), prerenderer = 
     copyFileSync(`docs/gallery/links/${name}`, `${site}/start/pictures/${name}`);
   prerenderer ??= await import(pathToFileURL(`${site}/embed/first-picture.js`).href);
   await writeFrontPage(site, address?.homepage, prerenderer);
+  await writeFiguresPages(site, address?.homepage, prerenderer);
   await writeLinkPages(site, address?.homepage);
   const manual = await writeDocs(site, address, prerenderer);
   await writeSearch(site, manual);
@@ -32,7 +34,7 @@ export async function writeSite(site, address = projectAddress(), prerenderer = 
 }
 
 function writeSitemap(site, homepage) {
-  const pages = ['start', 'docs'].flatMap((folder) =>
+  const pages = ['start', 'figures', 'docs'].flatMap((folder) =>
     readdirSync(`${site}/${folder}`, { recursive: true })
       .filter((name) => name.endsWith('.html'))
       .sort()

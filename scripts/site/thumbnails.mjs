@@ -2,7 +2,7 @@
 
 import { Parser } from 'marked';
 import { escaped } from './html.mjs';
-import { editorUrl, prerendered } from './live-figures.mjs';
+import { figureLinks, prerendered } from './live-figures.mjs';
 import { pictureExample } from './picture-examples.mjs';
 
 const inline = (cell) => Parser.parseInline(cell.tokens);
@@ -46,6 +46,5 @@ export async function addThumbnails(tokens, page, prerenderer) {
 async function thumbnail(show, page, prerenderer) {
   const { text, alt } = pictureExample(show);
   const picture = await prerendered({ text, controls: 'none' }, show, page, prerenderer);
-  const link = `<a class="edit" href="${editorUrl(text, page.path)}" aria-label="Edit the example of ${show}">Edit</a>`;
-  return `<div class="thumbnail"><div role="img" aria-label="${escaped(alt)}">${picture}</div>${link}</div>\n`;
+  return `<div class="thumbnail"><div role="img" aria-label="${escaped(alt)}">${picture}</div>${figureLinks(`${text}#| controls: none\n`, page.path)}</div>\n`;
 }

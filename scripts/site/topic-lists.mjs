@@ -8,6 +8,7 @@ import * as catalog from './catalog.mjs';
 
 /** @type {Record<string, () => unknown>} */
 const LISTS = {
+  figures: catalog.figureGroups,
   lessons: catalog.lessonGroups,
   puzzles: catalog.puzzleGroups,
   evening: catalog.eveningChapters,

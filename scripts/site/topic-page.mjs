@@ -5,8 +5,11 @@
 import { SWITCH_LABELS } from '../../www/run/explain/switch-labels.ts';
 import { proseHtml } from './answer-prose.mjs';
 import * as catalog from './catalog.mjs';
+import { figureWords } from './figure-translation.mjs';
+import { FIGURES_PAGES } from './figures-page.mjs';
 import { escaped } from './html.mjs';
-import { editionLink, figureHtml } from './learn-editions.mjs';
+import { editionLink, figureHtml, storyIn } from './learn-editions.mjs';
+import { figureLinks } from './live-figures.mjs';
 
 /** @import { DrawnStill } from '../../www/embed/ahead/answer.ts' */
 /** @import { TopicFile } from '../../www/run/scenario/answer-file.mjs' */
@@ -35,6 +38,9 @@ export function shelvesOf(answers, edition) {
   const labels = SWITCH_LABELS;
   return [
     shelf(t('Read|article'), catalog.sectionGroups(), (one) => one.isListed && edition.sectionLink(one.name)),
+    shelf(t('Figures'), catalog.figureGroups(), ({ name, title }) =>
+      link(`${FIGURES_PAGES[edition.lang]}#${name}`, figureWords(edition.lang)(title)),
+    ),
     shelf(t('Lessons'), catalog.lessonGroups(), (one) =>
       lessonLine(one, evening.includes(one.name), edition),
     ),
@@ -82,8 +88,13 @@ function scenarioLine({ name, title }, { t, link, up }) {
 }
 
 /** @type {(topic: TopicFile, all: TopicFile[], shelves: Shelf[], still: DrawnStill | undefined, edition: Edition) => string} */
-export function topicHtml({ slug, title, lead }, all, shelves, still, edition) {
-  const { t } = edition;
+export function topicHtml({ slug, title, lead, story }, all, shelves, still, edition) {
+  const { t, lang, folder } = edition;
+  // The picture is the story's only stop.
+  const figure = storyIn(
+    story.replace(/^raft 1\n/m, `$&title ${title}\n#| at: end\n#| controls: none\n#| narration: own\n`),
+    edition,
+  );
   let sections = '';
   for (const { heading, groups } of shelves) {
     const lines = groups.find((group) => group.slug === slug)?.items ?? [];
@@ -99,7 +110,7 @@ export function topicHtml({ slug, title, lead }, all, shelves, still, edition) {
 <main>
 <h1>${escaped(t(title))}</h1>
 <div class="lead">${proseHtml(t(lead), t('The Raft paper'))}</div>
-${figureHtml(still)}
+${figureHtml(still)}${figureLinks(figure, folder, lang)}
 ${sections}<p class="actions editions">${editionLink(`${slug}.html`, edition)}</p></main>
 <nav aria-labelledby="topics"><h2 id="topics">${t('Topics')}</h2><ol>${others.join('')}</ol></nav>
 </div>`;

@@ -90,6 +90,7 @@ const PAGE = [
   'index.html',
   'www',
   'scenarios',
+  'figures',
   'lessons',
   'puzzles',
   'questions',

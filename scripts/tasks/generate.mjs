@@ -32,7 +32,8 @@ export async function generate(flags = process.argv.slice(3)) {
   await inNode('program-scripts');
   await inRust('the_committed_words', 'the_committed_types', 'the_committed_diagrams');
   await inNode('picture-table', '--testNamePattern=the keywords'); // its other tests would see the old keywords
-  await inNode('scene-reference', 'textmate-grammar', 'unit/snapshots');
+  await inNode('scene-reference', 'textmate-grammar', 'diagrams/snapshots');
+  await inNode('site/figures', '--testNamePattern=the example article');
   await inNode('picture-script', '--testNamePattern=current functions');
   await inRust('examples_print_what', ...(flags.length > 0 ? FINGERPRINTS : []));
   await inNode('test/reference');

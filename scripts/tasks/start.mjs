@@ -50,7 +50,7 @@ export async function start() {
   function stepOf(path) {
     if (late.some(({ name }) => path === `/assets/${name}`)) return modules;
     if (path.startsWith('/embed/') || path === '/raft-playground.html') return embeds;
-    if (/^\/(docs|start|search)\//.test(path)) return site;
+    if (/^\/(docs|start|figures|search)\//.test(path)) return site;
     if (/^\/(questions\/|learn\/|puzzles\/|sw\.js$)/.test(path)) return all;
     return undefined;
   }

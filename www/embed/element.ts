@@ -56,7 +56,7 @@ const MAX_EVENTS = 100;
 /** The largest number of sent events that are remembered. */
 const MAX_REMEMBERED = 10 * MAX_EVENTS;
 
-const OPEN = 'Open in the playground';
+const OPEN = 'Open in Raft Playground';
 
 const sheet = sheetOf(style);
 const inArticle = sheetOf(articleStyle);

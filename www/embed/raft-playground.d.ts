@@ -70,7 +70,7 @@ export interface RaftPlaygroundAttributes {
   answered?: string;
   /** Makes `answers` short: in their given order, and with what has led to them instead of their reasons. A `replay` then has no tabs, and smaller pictures. */
   brief?: boolean | '';
-  /** The number of the panel that a `story` shows beside its answer, before all others. It counts through all cases. */
+  /** The number of the panel that a `story` shows beside its answer, before all others. It counts through all cases. A figure with *Back* and *Next* opens at that stop. */
   deciding?: string;
   /** Answers with one moment, and names the rule behind it. In a `story`, that is the panel `deciding`, whose caption becomes the answer. Otherwise it is the time `answered`. */
   pointed?: boolean | '';
@@ -134,7 +134,7 @@ export interface RaftPlaygroundAttributes {
   stops?: 'say' | 'all';
   /** Names for servers, clients and regions, of up to 16 characters each: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario still uses `S1`, or the names of its `servers` line. */
   names?: string;
-  /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats`, `changes`, `legend`, `what-if`, `arrows` and `rules`, or single servers and clients, such as `S3` or `C1`. Like every field, it also takes the names of a line such as `servers A B C`. */
+  /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats`, `changes`, `legend`, `what-if`, `heading`, `footnotes`, `arrows` and `rules`, or single servers and clients, such as `S3` or `C1`. Like every field, it also takes the names of a line such as `servers A B C`. */
   hide?: string;
   /** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
   clip?: string;
@@ -164,7 +164,7 @@ export interface RaftPlaygroundAttributes {
   'what-if-after'?: string;
   /** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
   'server-click'?: 'crash' | 'cut';
-  /** Shows numbers beside the picture: any of `quorum`, `messages-per-write` and `write-latency`. */
+  /** Shows numbers beside the picture: any of `quorum`, `messages`, `messages-per-write` and `write-latency`. */
   readouts?: string;
   /** The language of a figure's labels, and of the results of its steps: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
   lang?: string;

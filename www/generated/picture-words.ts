@@ -2,8 +2,8 @@
 
 export const PICTURE_WORDS = {
   "cluster": {"layers":["leases","values","regions","voters","quorums","links","disks","arrows"],"time":"moment","isClickable":true},
-  "logs": {"layers":["indexes","values","state","disks"],"time":"moment"},
-  "terms": {"layers":["indexes","disks"],"time":"moment"},
+  "logs": {"layers":["indexes","values","state","disks","shelves","repair"],"time":"moment"},
+  "terms": {"layers":["indexes","disks","repair"],"time":"moment"},
   "roles": {"layers":[],"time":"moment","hasFinePrint":true,"isClickable":true},
   "timeline": {"layers":["timers","leases","outages","leaders","members"],"time":"window","hasFinePrint":true},
   "flow": {"layers":[],"time":"clip"},

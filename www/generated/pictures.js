@@ -854,12 +854,18 @@ var pictures = (function(exports) {
 					"indexes",
 					"values",
 					"state",
-					"disks"
+					"disks",
+					"shelves",
+					"repair"
 				],
 				"time": "moment"
 			},
 			"terms": {
-				"layers": ["indexes", "disks"],
+				"layers": [
+					"indexes",
+					"disks",
+					"repair"
+				],
 				"time": "moment"
 			},
 			"roles": {
@@ -1669,7 +1675,9 @@ var pictures = (function(exports) {
 			"legend",
 			"arrows",
 			"rules",
-			"what-if"
+			"what-if",
+			"heading",
+			"footnotes"
 		];
 		HIDE = {
 			expected: `parts such as ${PARTS$2.slice(0, 8).join(", ")}, or servers and clients such as S3 and C1`,
@@ -1794,7 +1802,7 @@ var pictures = (function(exports) {
 				answeredUs: optional("answered", TIME),
 				/** Makes `answers` short: in their given order, and with what has led to them instead of their reasons. A `replay` then has no tabs, and smaller pictures. */
 				isBrief: field("brief", FLAG, false),
-				/** The number of the panel that a `story` shows beside its answer, before all others. It counts through all cases. */
+				/** The number of the panel that a `story` shows beside its answer, before all others. It counts through all cases. A figure with *Back* and *Next* opens at that stop. */
 				deciding: optional("deciding", COUNT),
 				/** Answers with one moment, and names the rule behind it. In a `story`, that is the panel `deciding`, whose caption becomes the answer. Otherwise it is the time `answered`. */
 				isPointed: field("pointed", FLAG, false),
@@ -1890,7 +1898,7 @@ isOn: optional("figure", FLAG) },
 				stops: optional("stops", oneOf(["say", "all"])),
 				/** Names for servers, clients and regions, of up to 16 characters each: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario still uses `S1`, or the names of its `servers` line. */
 				names: optional("names", NAMES$2),
-				/** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats`, `changes`, `legend`, `what-if`, `arrows` and `rules`, or single servers and clients, such as `S3` or `C1`. Like every field, it also takes the names of a line such as `servers A B C`. */
+				/** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats`, `changes`, `legend`, `what-if`, `heading`, `footnotes`, `arrows` and `rules`, or single servers and clients, such as `S3` or `C1`. Like every field, it also takes the names of a line such as `servers A B C`. */
 				hide: optional("hide", HIDE),
 				/** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
 				clip: optional("clip", CLIP),
@@ -1920,9 +1928,10 @@ isOn: optional("figure", FLAG) },
 				whatIfAfter: optional("what-if-after", COUNT, { inFragment: "after" }),
 				/** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
 				serverClick: optional("server-click", oneOf(["crash", "cut"]), { inFragment: "click" }),
-				/** Shows numbers beside the picture: any of `quorum`, `messages-per-write` and `write-latency`. */
+				/** Shows numbers beside the picture: any of `quorum`, `messages`, `messages-per-write` and `write-latency`. */
 				readouts: optional("readouts", someOf([
 					"quorum",
+					"messages",
 					"messages-per-write",
 					"write-latency"
 				])),
@@ -9444,8 +9453,7 @@ isOn: optional("figure", FLAG) },
 		const view = {
 			grid,
 			layers: [
-				ENTRIES,
-				...news?.removedLayers(grid, right) ?? [REMOVED],
+				...aside?.entries ? [aside.entries] : [ENTRIES, ...news?.removedLayers(grid, right) ?? [REMOVED]],
 				...layers,
 				countsLayer(shownCounts, frame)
 			],
@@ -9464,12 +9472,12 @@ isOn: optional("figure", FLAG) },
 		const arrangement = `${look.isGrouped ? arrangementOf$1(zonesOf(whole)) : ""} ${rows.map(({ above, below }) => above + below)}`;
 		const used = news || look.isGuided && !layout.hasIndexes ? clamp$1(lastIndex + 1 - grid.from, 1, grid.count) : grid.count;
 		const hasHeader = !ui.isTerse || grid.from > 1 || ui.spotlight?.hasIndexes || ui.selection !== null;
-		const backdrop = look.backdrop?.(grid, rows.map((row) => ({
+		const placed = rows.map((row) => ({
 			server: row.server,
 			y: topOf(row)
-		})));
+		}));
 		const content = b`<g transform=${translate(plan)}>
-      ${backdrop}${scroll?.slider ?? A$1}${hasHeader ? indexHeader({
+      ${look.backdrop?.(grid, placed)}${scroll?.slider ?? A$1}${hasHeader ? indexHeader({
 			...grid,
 			count: used
 		}, 7) : A$1}${news?.removedHeading(grid, right, 7)}
@@ -9477,11 +9485,11 @@ isOn: optional("figure", FLAG) },
 			x: 0,
 			y: 7
 		}, 11, "log-index start") : A$1}
-      ${aside ? label(fitted([labelOf$1(ui, aside.heading)], asideWidth), {
+      ${aside?.heading ? label(fitted([labelOf$1(ui, aside.heading)], asideWidth), {
 			x: right + (asideWidth + (aside.inset ?? 0)) / 2,
 			y: 7
 		}, 11, "log-index") : A$1}
-      ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
+      ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}${look.overlay?.(grid, placed)}
       ${lastIndexOf(frame) > 0 && isNamed("commits", ui.spotlight) ? legendOf$2(layout, ui, look) : A$1}
       ${notes?.draw({
 			grid,
@@ -9598,9 +9606,9 @@ isOn: optional("figure", FLAG) },
 	function planFor(frame, rows, items, ui, look) {
 		const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, showsNews, fills, notes } = look;
 		const { top = 0, bottom = 0, beforeLegend = 0 } = notes ?? {};
-		const given = ui.size.logs;
+		const [given, footer] = [ui.size.logs, look.footer ?? 0];
 		const count = Math.max(...rows.map(({ place }) => place)) + 1;
-		const [added, asideWidth] = [addedHeight$1(rows) + top + bottom, aside?.width(given.width) ?? 0];
+		const [added, asideWidth] = [addedHeight$1(rows) + top + bottom + footer, aside?.width(given.width) ?? 0];
 		const triangles = hasIndexes ? TRIANGLES : 0;
 		const between = Math.max(triangles, aside?.spaceBetween ?? 0);
 		const space = Math.max(between, isPlain && !look.layers?.length ? 3 : 7);
@@ -9641,7 +9649,7 @@ isOn: optional("figure", FLAG) },
 				fontSize: 11
 			};
 			const right = grid.left + grid.count * grid.column + extra + after;
-			const legendTop = HEADER_HEIGHT + count * row + addedHeight$1(rows) + beforeLegend + 3.5;
+			const legendTop = HEADER_HEIGHT + count * row + addedHeight$1(rows) + footer + beforeLegend + 3.5;
 			const spare = free - count * row - legendHeight;
 			const y = top + clamp$1((spare + added + (showsNews ? legendHeight - 17 : 0)) / 2, 0, spare);
 			const x = showsNews ? 0 : (width - Math.max(right + asideWidth, ui.isStill ? 0 : legend.width)) / 2;
@@ -15976,9 +15984,9 @@ ${[...lines, ...below].join("\n")}
 			const aftermathUs = Math.max(backUs, AFTERMATH_TIMEOUTS * longest(frame, "election-timeout"));
 			bursts = burstsIn(moveUs, Math.min(atUs, moveUs + aftermathUs));
 		}
-		const used = 1 - MARGIN$3.before - MARGIN$3.after;
+		const used = 1 - MARGIN$4.before - MARGIN$4.after;
 		const longestUs = flightUs * Math.max(FLIGHTS.shortest, width / LEAST_FLIGHT);
-		const around = (fromUs, lengthUs) => clampWindow(Math.round(fromUs - MARGIN$3.before * lengthUs), Math.round(fromUs + (1 - MARGIN$3.before) * lengthUs));
+		const around = (fromUs, lengthUs) => clampWindow(Math.round(fromUs - MARGIN$4.before * lengthUs), Math.round(fromUs + (1 - MARGIN$4.before) * lengthUs));
 		const last = bursts.at(-1);
 		if (!last) return around(moveUs, longestUs);
 		const fromUs = [moveUs, ...bursts.map((burst) => burst.fromUs)].find((us) => last.toUs - us <= used * longestUs);
@@ -15990,7 +15998,7 @@ ${[...lines, ...below].join("\n")}
 		while (used * lengthUs < last.toUs - fromUs) lengthUs *= GROWTH$1;
 		return around(fromUs, Math.min(lengthUs, longestUs));
 	}
-	var LEAST_FLIGHT, FLIGHTS, AFTERMATH_TIMEOUTS, GROWTH$1, MARGIN$3, REQUESTS;
+	var LEAST_FLIGHT, FLIGHTS, AFTERMATH_TIMEOUTS, GROWTH$1, MARGIN$4, REQUESTS;
 	var init_move_window = __esmMin((() => {
 		init_settings$1();
 		init_geometry();
@@ -16010,7 +16018,7 @@ ${[...lines, ...below].join("\n")}
 		/** A window grows in steps of this factor, so that it holds still while a burst goes on. */
 		GROWTH$1 = 1.3;
 		/** The share of the window before the move, and after its last message. */
-		MARGIN$3 = {
+		MARGIN$4 = {
 			before: .1,
 			after: .08
 		};
@@ -16854,7 +16862,7 @@ ${[...lines, ...below].join("\n")}
 		for (const client of hasCluster ? frame.clients : []) {
 			const old = other.clients.find(({ id }) => id === client.id);
 			const [op, oldOp] = [shownOp(client), old && shownOp(old)];
-			if (op && answerOf$3(op) !== (oldOp && answerOf$3(oldOp))) found.push({
+			if (op && answerOf$4(op) !== (oldOp && answerOf$4(oldOp))) found.push({
 				id: client.id,
 				isMinor: op.outcome === "waiting" && op.nth !== oldOp?.nth
 			});
@@ -16945,7 +16953,7 @@ ${[...lines, ...below].join("\n")}
 		if (successor) return !isSameEntry(cell, successor);
 		return cell.index > lastIndex || cell.index === snapshot?.lastIndex && cell.term !== snapshot.lastTerm;
 	}
-	var committedIn, serverIn, entryAt, isSameEntry, statusOf, answerOf$3;
+	var committedIn, serverIn, entryAt, isSameEntry, statusOf, answerOf$4;
 	var init_compare = __esmMin((() => {
 		init_operation();
 		init_quorum();
@@ -16964,7 +16972,7 @@ ${[...lines, ...below].join("\n")}
 			paused,
 			role
 		].join();
-		answerOf$3 = ({ text, outcome, value, stale }) => [
+		answerOf$4 = ({ text, outcome, value, stale }) => [
 			text,
 			outcome,
 			value,
@@ -17979,6 +17987,12 @@ ${[...lines, ...below].join("\n")}
 			"stale-read"
 		]
 	];
+	/** Without the note on one of these, a story would seem to show what Raft normally does. */
+	var UNUSUAL = [
+		"no-op off",
+		"reads leader-local",
+		"reads stale"
+	];
 	/** Each of these settings has no effect while its rule is off. */
 	var RULE_OF_SETTING = {
 		"pre-vote": "pre-vote",
@@ -17992,6 +18006,7 @@ ${[...lines, ...below].join("\n")}
 	/** A setting that differs between the panels is the story's subject, so its captions and case labels name it. */
 	function footnotesOf(plan, scene, pictures) {
 		const panels = [...new Set(pictures.map(({ panel }) => panel))];
+		if (scene.hide?.includes("footnotes")) return neededNotes(panels);
 		const notes = [];
 		const marks = pictures.flatMap(({ changes }) => changes?.marked.length ? changes : []);
 		if (marks.some(({ otherCase }) => otherCase)) notes.push(["Yellow marks what has changed, or where the cases first differ."]);
@@ -18008,6 +18023,12 @@ ${[...lines, ...below].join("\n")}
 			"election timer",
 			"heartbeats"
 		]);
+		return notes;
+	}
+	/** The footnotes without which these panels would mislead. */
+	function neededNotes(panels) {
+		const notes = [];
+		for (const [name, value, ...note] of SETTING_NOTES) if (UNUSUAL.includes(`${name} ${value}`) && panels.every(({ frame }) => isInEffect(frame.settings, name, value))) notes.push(note);
 		return notes;
 	}
 	/** The panel that the field `deciding` names. The numbers of cases repeat, so it counts through all of them. */
@@ -18417,6 +18438,11 @@ ${[...lines, ...below].join("\n")}
 		wide: 26,
 		narrow: 46
 	};
+	/** As in embed/in-article.css. */
+	var CAPTION = {
+		scale: .875,
+		gap: 6
+	};
 	/** The height of the whole element, with its sentence, controls and link. */
 	function elementHeight(plan, moment, scene, width, surroundings = PLAIN_PAGE) {
 		const room = contentWidth(width, surroundings);
@@ -18430,7 +18456,13 @@ ${[...lines, ...below].join("\n")}
 		const { height, hasTabs, pictureTabs } = drawFigure(plan, moment, drawnWidth, hasControls(scene) ? { tab: 0 } : {});
 		const pictures = zoom * (height - 24) + (hasTabs || pictureTabs ? HEIGHTS$2.tabs : 0);
 		if (hasPuzzle(scene)) return Math.ceil(POSITION_ZOOM * pictures + besidesPosition(scene, room, surroundings));
-		return Math.ceil(pictures + besidesPictures(lines, arrangeControls(plan, scene, room).rows, surroundings));
+		const { rows } = arrangeControls(plan, scene, room);
+		return Math.ceil(pictures + besidesPictures(lines, rows, surroundings) + captionHeight(scene, width, surroundings));
+	}
+	function captionHeight({ caption }, width, { textSize }) {
+		if (!caption) return 0;
+		const size = CAPTION.scale * textSize;
+		return CAPTION.gap + wrapped(caption, width, USUAL_FONT * size).length * LEADING$2 * size;
 	}
 	// www/features/figures/export/live-picture.ts
 	init_lit_html();
@@ -20988,7 +21020,13 @@ ${[...lines, ...below].join("\n")}
 				...header,
 				seed: rest
 			};
-			else if (first === "servers") {
+			else if (first === "protocol") {
+				header = {
+					...header,
+					protocol: rest
+				};
+				text = variedText(text, [header]);
+			} else if (first === "servers") {
 				header = {
 					...header,
 					servers: parseScenario(`raft 1\n${line}`).servers
@@ -21046,7 +21084,9 @@ ${[...lines, ...below].join("\n")}
 	/** The scenario without the expectations that were meant for the original. Throws the engine's refusal if a change is impossible. */
 	function variedText(text, variations) {
 		const servers = variations.findLast((one) => one.servers !== void 0)?.servers;
-		const resized = servers === void 0 ? text : editScenario(text, { servers });
+		let resized = servers === void 0 ? text : editScenario(text, { servers });
+		const protocol = variations.findLast((one) => one.protocol !== void 0)?.protocol;
+		if (protocol !== void 0) resized += `\nprotocol ${protocol}`;
 		const scenario = parseScenario(resized);
 		const { seed, settings, script } = applied(scenario, variations);
 		const steps = variations.flatMap((one) => one.steps ?? []);
@@ -21314,7 +21354,8 @@ ${[...lines, ...below].join("\n")}
 					one.configuration.learners
 				],
 				pictures?.includes("disks") && [one.syncedIndex, one.onDisk],
-				pictures?.includes("indexes") && one.progress,
+				pictures?.includes("shelves") && [one.syncedIndex, one.unpowered],
+				(pictures?.includes("indexes") || pictures?.includes("repair")) && one.progress,
 				pictures?.includes("leases") && one.leaseLeft
 			]),
 			clients.flatMap(({ current, last }) => [current, last]).filter((op) => op !== null).map((op) => [
@@ -21908,7 +21949,7 @@ ${[...lines, ...below].join("\n")}
 		const showsClients = hasClients && (stated.length > 0 || scenarios.some((one) => isAboutClients(scene, one)));
 		const tables = pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === "table");
 		const divergence = scenarios.slice(1).some(hasSteps) ? yield* divergenceOf(planning.cases, scene) : null;
-		const stops = isStoryboard(scene) || scene.story ? storyboardStops(session, divergence, range, scene.stops) : [];
+		const stops = isStoryboard(scene) || scene.story || scene.deciding !== null ? storyboardStops(session, divergence, range, scene.stops) : [];
 		const stillCount = Math.max(0, ...stops.map(({ number }) => number));
 		const planned = {
 			pictures,
@@ -21945,7 +21986,7 @@ ${[...lines, ...below].join("\n")}
 		const rules = rulesOffTexts(scenarios, statedClip, appearance);
 		return {
 			...times,
-			...yield* playbackOf(planning, scenarios, times, form),
+			...yield* playbackOf(planning, scenarios, times, form, stops),
 			results: shownResults(scene, scenarios, range).map((one) => ({
 				text: captionText({ appearance }, one),
 				key: captionKey(one)
@@ -21956,7 +21997,6 @@ ${[...lines, ...below].join("\n")}
 				label: withNames({ appearance }, label) + (rules.ofCases[i] ?? ""),
 				verdict: divergence?.cases[i]?.verdict ?? null
 			})),
-			shownCase: scenario.cases?.shown ?? 0,
 			pictures,
 			paintings,
 			tables,
@@ -21989,7 +22029,7 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	/** How a figure moves through its times. */
-	function* playbackOf({ session, scene, painters }, scenarios, { fromUs, toUs, atUs, hasOwnMoment }, form) {
+	function* playbackOf({ session, scene, painters }, scenarios, { fromUs, toUs, atUs, hasOwnMoment }, form, panels) {
 		const [scenario] = scenarios;
 		const lockstep = form.kind === "lockstep" ? form.lockstep : null;
 		const hasButtons = hasStopButtons(scene, scenarios.some(hasSteps));
@@ -22004,9 +22044,12 @@ ${[...lines, ...below].join("\n")}
 			narrator: hasButtons ? painters.narrator : void 0
 		}));
 		const opensAtFirst = hasButtons && !scene.playing && (!hasOwnMoment || asksForStops(scene));
+		const deciding = hasButtons && !scene.playing && !scene.story && !scene.isPointed ? panels[(scene.deciding ?? 0) - 1] : void 0;
+		const decidingStop = deciding && lockstep ? route.stops[deciding.number - 1] : deciding;
 		return {
 			...route,
-			atUs: opensAtFirst ? route.firstUs : atUs,
+			atUs: decidingStop?.atUs ?? (opensAtFirst ? route.firstUs : atUs),
+			shownCase: deciding?.caseIndex ?? scenario.cases?.shown ?? 0,
 			hasStopButtons: hasButtons,
 			pace: pacingOf(scenario, lockstep)
 		};
@@ -25624,7 +25667,7 @@ ${[...lines, ...below].join("\n")}
 	/** The widths of the servers' names and of the time, in font sizes. */
 	var [NAME_EMS, TIME_EMS] = [2, 4.8];
 	/** Room for the playhead's grip at both ends. */
-	var MARGIN$2 = 6;
+	var MARGIN$3 = 6;
 	function layOutRun({ top, pitch, laneHeight, fontSize, hasServerLanes }, servers, span, width, hasTime) {
 		const lanes = (hasServerLanes ? servers : []).map((id, i) => ({
 			y: top + i * pitch,
@@ -25636,8 +25679,8 @@ ${[...lines, ...below].join("\n")}
 			y: top,
 			height: Math.max(0, lanes.length - 1) * pitch + laneHeight
 		};
-		const left = hasServerLanes ? NAME_EMS * fontSize + MARGIN$2 : MARGIN$2;
-		const right = width - (hasTime && !hasServerLanes ? TIME_EMS * fontSize : MARGIN$2);
+		const left = hasServerLanes ? NAME_EMS * fontSize + MARGIN$3 : MARGIN$3;
+		const right = width - (hasTime && !hasServerLanes ? TIME_EMS * fontSize : MARGIN$3);
 		const notes = hasServerLanes ? {
 			y: top + body.height + 3,
 			height: fontSize + 2
@@ -25695,7 +25738,7 @@ ${[...lines, ...below].join("\n")}
 			`${length}›`,
 			"›"
 		])}
-    ${lanes.map((lane) => b`<text class="words bold" x=${MARGIN$2} y=${baseline(lane, fontSize)} font-size=${fontSize}>${nameOf$1(ui, lane.name)}</text>`)}
+    ${lanes.map((lane) => b`<text class="words bold" x=${MARGIN$3} y=${baseline(lane, fontSize)} font-size=${fontSize}>${nameOf$1(ui, lane.name)}</text>`)}
     ${moment.detailed && drawDetailed(moment.detailed, layout)}
     <path class="commands" d=${ticks$1(axis, commandsUs, bottom + 1, 3)} />
     <path class="violations" d=${ticks$1(axis, moment.violationsUs, body.y - 3, body.height + 7)} />
@@ -25717,7 +25760,7 @@ ${[...lines, ...below].join("\n")}
 	/** It is placed first, so that the other labels make way for it. */
 	function drawTime(sheet, { axis, notes, body, fontSize }, x, atUs) {
 		const { right } = axis.after ?? axis.main;
-		const end = right + (notes ? MARGIN$2 : TIME_EMS * fontSize);
+		const end = right + (notes ? MARGIN$3 : TIME_EMS * fontSize);
 		const spot = notes ? {
 			x,
 			side: "middle"
@@ -29638,7 +29681,7 @@ ${[...lines, ...below].join("\n")}
 		];
 		return {
 			isUpright: true,
-			leastWidth: leastWidthOf(scenario, { appearance }),
+			leastWidth: leastWidthOf$1(scenario, { appearance }),
 			...!needsFullWidth({ appearance }) && { column: "main" },
 			draw(ui, width, whole, room) {
 				const isStill = ui.isStill || !hasPlayButton(scene);
@@ -29791,7 +29834,7 @@ ${[...lines, ...below].join("\n")}
 		return ({ from, to }) => links.some((link) => link.from === from && link.to === to);
 	}
 	/** Three servers fit into a narrow panel, unless something stands beside or between them. */
-	function leastWidthOf({ servers }, ui) {
+	function leastWidthOf$1({ servers }, ui) {
 		const hasArrows = ui.appearance?.layers.some(({ drawsArrows }) => drawsArrows);
 		return servers <= 3 && !hasArrows && isHidden(ui, "clients") && !needsFullWidth(ui) ? 200 : 300;
 	}
@@ -29965,6 +30008,122 @@ ${[...lines, ...below].join("\n")}
 			return labelOf$1(ui, "# has applied # of # entries: #", nameOf$1(ui, s.id), s.lastApplied, s.lastIndex, values || labelOf$1(ui, "no value"));
 		});
 	}
+	// www/diagrams/logs/repair.ts
+	init_lit_html();
+	init_appearance();
+	init_geometry();
+	init_selectable();
+	init_grid();
+	var ANSWER_SIZE = 13;
+	/** Between an entry and the outline around it. */
+	var MARGIN$2 = 2.5;
+	var answerOf$3 = ({ isMatch }, ui) => labelOf$1(ui, isMatch ? "match" : "no");
+	function repairLook(checks, ui) {
+		const overlay = (grid, rows) => {
+			const latest = checks.at(-1);
+			const pair = rows.filter(({ server }) => server.id === latest?.leader || server.id === latest?.follower);
+			if (!latest || pair.length < 2) return A$1;
+			const y = Math.max(...rows.map((row) => row.y)) + grid.row + 13;
+			const refusals = [...new Set(checks.map(({ index }) => index).filter((index) => index !== latest.index))].filter((index) => isInView(index, grid)).map((index) => label(labelOf$1(ui, "no"), {
+				x: columnCentre(index, grid),
+				y
+			}, ANSWER_SIZE, "soft"));
+			if (!isInView(latest.index, grid)) return refusals;
+			const { width, height } = sizedFor(latest.index, grid).cell;
+			const tops = pair.map((row) => row.y + cellAt(latest.index, grid).y - MARGIN$2).sort((a, b) => a - b);
+			const [upper = 0, lower = 0] = tops;
+			const outer = {
+				width: round$1(width + 2 * MARGIN$2),
+				height: round$1(height + 2 * MARGIN$2)
+			};
+			const outlines = tops.map((top) => b`<rect x=${-outer.width / 2} y=${round$1(top)} width=${outer.width} height=${outer.height} rx="6" />`);
+			const lineX = lower - upper < 1.5 * grid.row ? 0 : outer.width / 2;
+			return b`${refusals}<g class=${classes("compared", latest.isMatch && "matches")} transform=${translate({
+				x: columnCentre(latest.index, grid),
+				y: 0
+			})}>
+      ${outlines}<path d="M${lineX} ${round$1(upper + outer.height)}V${round$1(lower)}" />
+      ${label(answerOf$3(latest, ui), {
+				x: 0,
+				y
+			}, ANSWER_SIZE, "strong")}</g>`;
+		};
+		return {
+			footer: 26,
+			overlay
+		};
+	}
+	var spokenChecks = (checks, ui) => checks.slice(-1).map((check) => labelOf$1(ui, "# and # compare entry #: #", nameOf$1(ui, check.leader), nameOf$1(ui, check.follower), check.index, answerOf$3(check, ui)));
+	// www/diagrams/logs/shelves.ts
+	init_lit_html();
+	init_appearance();
+	init_geometry();
+	init_repeat();
+	init_selectable();
+	init_entries();
+	init_grid();
+	init_rows$1();
+	/** The space between two servers. */
+	var SPACE = 10;
+	var LABEL_WIDTH = 54;
+	var shelfHeight = ({ row }) => (row - SPACE) / 2;
+	var shelfTop = (isDisk, grid) => SPACE / 2 + (isDisk ? shelfHeight(grid) : 0);
+	var isOnDisk = (index, server) => storageOf(index, server) === "on-disk";
+	var SHELVES = {
+		entries: { draw(server, whole) {
+			const row = shelfHeight(whole.grid);
+			const grid = {
+				...whole.grid,
+				row,
+				cell: {
+					...whole.grid.cell,
+					height: round$1(row - 7)
+				}
+			};
+			const view = {
+				...whole,
+				grid
+			};
+			const onShelf = (isDisk, content) => b`<g class="shelved" transform=${translate({
+				x: 0,
+				y: shelfTop(isDisk, whole.grid)
+			})}>${content}</g>`;
+			const entries = repeat(server.log.filter(({ index }) => isInView(index, grid)), ({ index }) => index, (cell) => onShelf(isOnDisk(cell.index, server), b`<g transform=${translate(cellAt(cell.index, grid))}>${entry$1(cell, server, view)}</g>`));
+			return [
+				onShelf(true, ENTRIES.draw({
+					...server,
+					log: []
+				}, view)),
+				entries,
+				hasReplaced(server, view.ui) ? REMOVED.draw(server, whole) : onShelf(false, REMOVED.draw(server, view))
+			];
+		} },
+		width: () => LABEL_WIDTH,
+		lowestRow: () => 68,
+		draw(server, left, width, { grid, ui }) {
+			const height = shelfHeight(grid);
+			const x = grid.left - 2;
+			const shelf = (isDisk, text) => {
+				const y = shelfTop(isDisk, grid);
+				return b`<g class=${classes("shelf", isDisk ? "of-disk" : "of-memory", !isDisk && server.unpowered && "unpowered")}>
+        <rect x=${round$1(x)} y=${round$1(y)} width=${round$1(left + width - x)} height=${round$1(height)} rx="4" />
+        ${label(text, {
+					x: left + width - 4,
+					y: y + height / 2
+				}, 11, "soft end")}</g>`;
+			};
+			return [shelf(false, labelOf$1(ui, server.unpowered ? "no power" : "memory")), shelf(true, labelOf$1(ui, "disk"))];
+		}
+	};
+	/** The entries that a power failure would erase. */
+	function spokenShelves(servers, ui) {
+		const facts = [];
+		for (const server of servers) {
+			const texts = server.log.filter(({ index }) => !isOnDisk(index, server)).map((one) => entryText$1(one, ui));
+			if (texts.length > 0) facts.push(labelOf$1(ui, "#: #", nameOf$1(ui, server.id), `${texts.join(", ")} ${labelOf$1(ui, "not on disk")}`));
+		}
+		return facts;
+	}
 	// www/diagrams/logs/wrapping.ts
 	init_appearance();
 	init_cell_text();
@@ -29991,7 +30150,78 @@ ${[...lines, ...below].join("\n")}
 		return Math.max(1, ...used);
 	}
 	// www/diagrams/style/logs-layers.css?inline
-	var logs_layers_default = "svg.logs .machine {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .crashed .machine {\n  fill: none;\n}\n\nsvg.logs .applies {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.3px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n";
+	var logs_layers_default = "svg.logs .machine {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .crashed .machine {\n  fill: none;\n}\n\nsvg.logs .applies {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.3px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs .of-memory rect {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-dasharray: 3 3;\n}\n\nsvg.logs .of-disk rect {\n  fill: var(--line);\n  stroke: var(--ink-soft);\n}\n\nsvg.logs .unpowered rect {\n  fill: var(--bad-soft);\n  stroke: var(--bad);\n}\n\nsvg.logs .compared :is(rect, path) {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.logs .compared text {\n  fill: var(--bad);\n}\n\nsvg.logs .matches :is(rect, path) {\n  stroke: var(--good);\n}\n\nsvg.logs .matches text {\n  fill: var(--good);\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  svg.logs :is(.shelved, .compared) {\n    transition: transform .4s ease-in-out;\n  }\n}\n";
+	// www/diagrams/trace-queries/log-checks.ts
+	init_format();
+	init_excerpt();
+	var EVENTS_PER_READ = 1024;
+	var isSameSearch = (a, b) => a.leader === b.leader && a.follower === b.follower && a.term === b.term;
+	/** The checks of the latest search whose log is not repaired yet, from its first refusal on. */
+	function logChecksIn(session) {
+		const checks = [];
+		let readUntil = 0;
+		return (frame) => {
+			readUntil = Math.max(readUntil, frame.seq - MAX_EVENTS);
+			while (readUntil < frame.seq) {
+				const count = Math.min(frame.seq - readUntil, EVENTS_PER_READ);
+				for (const traced of session.events(readUntil, count)) addCheck(checks, traced, session);
+				readUntil += count;
+			}
+			const past = checks.filter(({ seq }) => seq < frame.seq);
+			const latest = past.findLast((check) => !check.isMatch && stillDiffers(check, frame));
+			if (!latest) return [];
+			const ofFollower = past.filter((check) => isSameSearch(check, latest));
+			const earlierMatch = ofFollower.findLast(({ isMatch, seq }) => isMatch && seq < latest.seq);
+			return ofFollower.filter(({ seq }) => seq > (earlierMatch?.seq ?? -1));
+		};
+	}
+	/** Of the successful checks, only the first after a refusal belongs to a search. */
+	function addCheck(checks, traced, session) {
+		const message = sentMessage(traced);
+		if (message?.body.type !== "AppendEntriesReply") return;
+		const { from, to, term, body } = message;
+		const { seq } = traced;
+		const search = {
+			leader: serverName(to),
+			follower: serverName(from),
+			term
+		};
+		if (!body.success) {
+			if (body.index > 0) checks.push({
+				...search,
+				index: body.index,
+				isMatch: false,
+				seq
+			});
+			return;
+		}
+		if (checks.findLast((check) => isSameSearch(check, search))?.isMatch !== false) return;
+		const request = requestOf(seq, session);
+		if (request?.type === "AppendEntries") checks.push({
+			...search,
+			index: request.prevLogIndex,
+			isMatch: true,
+			seq
+		});
+	}
+	/** The message that the event `replySeq` answers. */
+	function requestOf(replySeq, session) {
+		let seq = session.messages(replySeq, 1)[0]?.answers ?? null;
+		while (seq !== null) {
+			const [traced] = session.events(seq, 1);
+			const message = traced && sentMessage(traced);
+			if (message) return message.body;
+			seq = traced?.cause ?? null;
+		}
+		return null;
+	}
+	var sentMessage = ({ event }) => event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message : null;
+	function stillDiffers({ leader, follower, term, index }, { servers }) {
+		const [asker, asked] = [leader, follower].map((name) => servers.find(({ id }) => id === name));
+		if (!asker?.up || asker.role !== "leader" || asker.term !== term || !asked) return false;
+		const termAt = ({ log }) => log.find((cell) => cell.index === index)?.term;
+		return termAt(asker) !== termAt(asked) && index > (asked.snapshot?.lastIndex ?? 0);
+	}
 	// www/features/figures/pictures/logs-changes.ts
 	init_compare();
 	init_layout();
@@ -30107,6 +30337,16 @@ ${[...lines, ...below].join("\n")}
 			label: "Disks",
 			about: "A line under the entries that are on disk.",
 			look: { layers: [STORAGE$1] }
+		},
+		shelves: {
+			label: "Memory and disk",
+			about: "Two shelves for each server. An entry drops from memory to the disk when it is synced, and a power failure empties the upper shelf. Memory includes the page cache.",
+			look: { aside: SHELVES }
+		},
+		repair: {
+			label: "Log repair",
+			about: "The two entries that a leader and a follower have compared last, with the follower's answers so far: “no” or “match”. It shows one follower at a time, until its log is repaired.",
+			look: {}
 		}
 	};
 	var logs$2 = {
@@ -30132,7 +30372,8 @@ ${[...lines, ...below].join("\n")}
 		traits: { time: "moment" },
 		layers: {
 			indexes: LAYERS$1.indexes,
-			disks: LAYERS$1.disks
+			disks: LAYERS$1.disks,
+			repair: LAYERS$1.repair
 		},
 		button: { label: "Logs as terms" },
 		styles: "",
@@ -30151,6 +30392,26 @@ ${[...lines, ...below].join("\n")}
 		legend: 38,
 		rest: 34
 	};
+	function leastWidthOf({ hasOnlyTerms, aside }) {
+		if (hasOnlyTerms) return 200;
+		if (aside === SHELVES) return 165;
+		return aside ? 360 : 300;
+	}
+	function checkLayers(layers, scenario) {
+		refuseTogether(layers, "state", "values");
+		refuseTogether(layers, "shelves", "state");
+		refuseTogether(layers, "shelves", "values");
+		for (const layer of ["state", "repair"]) if (layers.includes(layer)) requireRaft(layer, scenario);
+	}
+	function spokenAside({ aside }, frame, ui) {
+		if (aside === SHELVES) return spokenShelves(summarizeBySide(frame, ui).servers, ui);
+		return aside === STATE_MACHINES ? spokenStates(summarizeBySide(frame, ui), ui) : [];
+	}
+	function rowHeight({ layers, hasCluster }) {
+		if (layers.includes("shelves")) return 68;
+		if (layers.includes("state")) return 48;
+		return hasCluster ? HEIGHTS$1.compactRow : HEIGHTS$1.row;
+	}
 	function chosenLook(base, { layers, hasCluster }) {
 		const chosen = {
 			...base,
@@ -30174,8 +30435,10 @@ ${[...lines, ...below].join("\n")}
 		const chosen = chosenLook(base, request);
 		const isGrouped = request.hasCluster && !ui.spotlight?.keepsOrder;
 		const struck = struckWrites(ui, lost, frame);
+		const repair = request.layers.includes("repair") && repairLook(checksOnStage(request.viewModel, "")(frame), ui);
 		const look = {
 			...chosen,
+			...repair,
 			isGrouped,
 			layers: layersWithLosses(chosen, struck),
 			scrolls: true
@@ -30183,13 +30446,12 @@ ${[...lines, ...below].join("\n")}
 		return filledArea("logs", withLosses(ui, struck), (zoomed) => stageLogs(frame, zoomed, look, request.dispatch));
 	}
 	var lostOnStage = keptFor(lostWritesIn);
+	var checksOnStage = keptFor(logChecksIn);
 	function painting(base, session, scene, request) {
-		const { hasCluster, layers } = request;
-		const scenario = session.scenario();
-		const hasState = layers.includes("state");
+		const [{ hasCluster, layers }, scenario] = [request, session.scenario()];
 		requireServers(base.hasOnlyTerms ? "terms" : "logs", scenario, request);
-		refuseTogether(layers, "state", "values");
-		if (hasState) requireRaft("state", scenario);
+		checkLayers(layers, scenario);
+		const checksAt = layers.includes("repair") ? logChecksIn(session) : null;
 		const stops = stopFrames(session, scene, request);
 		const entries = scenario.protocol === "raft" && { entries: entriesLegend(stops) };
 		const chosen = chosenLook({
@@ -30203,14 +30465,13 @@ ${[...lines, ...below].join("\n")}
 		const notes = new FigureAnnotations(session, scenario, request);
 		const changes = changesOfStills(scene, request);
 		const withNoted = notedEntriesIn(session, notes, changes, request.stills);
-		const row = hasState ? 48 : hasCluster ? HEIGHTS$1.compactRow : HEIGHTS$1.row;
 		const linesAt = (width, isPlain, ui, { frame }) => {
 			const beside = headWidth(frame, !isPlain, ui) + 43 + (chosen.aside?.width(width) ?? 0) + 2;
 			return linesOfEntries(scenario, ui.series ?? [frame], width - beside, ui);
 		};
 		return {
-			...!hasState && { column: "side" },
-			leastWidth: base.hasOnlyTerms ? 200 : chosen.aside ? 360 : 300,
+			...!layers.includes("state") && { column: "side" },
+			leastWidth: leastWidthOf(chosen),
 			draw(ui, width, given, room) {
 				const frame = ui.logFollows ? withNoted(given) : given;
 				const lost = lostWrites(frame);
@@ -30221,6 +30482,7 @@ ${[...lines, ...below].join("\n")}
 				const hasLegendBelow = scene.isPlayable && !ui.isStill;
 				const look = {
 					...chosen,
+					...checksAt && repairLook(checksAt(frame), ui),
 					layers: layersWithLosses(chosen, struck),
 					isPlain,
 					lines,
@@ -30232,7 +30494,7 @@ ${[...lines, ...below].join("\n")}
 				const isExplained = hasLegend && !isHidden(ui, "legend") && !hasLegendBelow;
 				const legend = isExplained && !sharesLegend ? HEIGHTS$1.legend : 0;
 				const { annotations, height: added, spoken } = notes.inLogs(frame, ui, room, Math.floor(width / zoom));
-				const needed = drawnCount(request.appearance.shownPart(room.frame)) * (row + (lines - 1) * 12) + HEIGHTS$1.rest + (sharesLegend && hasCluster ? spareHeight(room) : legend) + added;
+				const needed = drawnCount(request.appearance.shownPart(room.frame)) * (rowHeight(request) + (lines - 1) * 12) + HEIGHTS$1.rest + (sharesLegend && hasCluster ? spareHeight(room) : legend) + (look.footer ?? 0) + added;
 				const size = {
 					width: Math.floor(width / zoom),
 					height: Math.min(needed, room.height ?? needed)
@@ -30251,7 +30513,7 @@ ${[...lines, ...below].join("\n")}
 				const atStop = request.changesAt?.(frame);
 				const drawn = i$2([shown], () => markedLogs(shown.frame, sized, look, atStop, lost));
 				const layout = () => layOutLogs(frame, sized, look);
-				const facts = hasState ? spokenStates(summarizeBySide(frame, ui), ui) : [];
+				const facts = [...spokenAside(chosen, frame, ui), ...spokenChecks(checksAt?.(frame) ?? [], ui)];
 				if (!hasCluster || isHidden(ui, "clients")) facts.push(...spokenLosses(lost, ui));
 				return {
 					height,
@@ -30294,7 +30556,7 @@ ${[...lines, ...below].join("\n")}
 			}
 		} : ui;
 		const placed = deleted.length > 0 ? placeDeletions(deleted, layOutLogs(frame, ui, look), ui) : void 0;
-		const marked = changes.marked.filter(({ index }) => index || !look.hasCluster);
+		const marked = changes.marked.filter(({ index }) => index ? look.aside !== SHELVES : !look.hasCluster);
 		const backdrop = (grid, rows) => [logMarks(marked, grid, rows), rows.map(({ server, y }) => placed?.drawBeside(server.id, grid, y))];
 		return stageLogs(frame, withLosses(judged, placed?.inColumns ?? []), {
 			...look,
@@ -44310,6 +44572,10 @@ ${[...lines, ...below].join("\n")}
 		#seq = 0;
 		/** The events that send, duplicate or deliver an AppendEntries with the latest write. */
 		#carriers = /* @__PURE__ */ new Set();
+		/** The same for any write. */
+		#allCarriers = /* @__PURE__ */ new Set();
+		/** The events that send those, and their replies. */
+		#allSent = [];
 		constructor(session) {
 			this.#session = session;
 		}
@@ -44334,6 +44600,11 @@ ${[...lines, ...below].join("\n")}
 				latencyUs: acknowledged && acknowledged.seq < seq ? acknowledged.atUs - invoked.atUs : null
 			};
 		}
+		/** The messages of all writes before an event. One that carries several writes counts once. */
+		messagesBefore(seq) {
+			finish(this.read(seq));
+			return this.#allSent.findLastIndex((one) => one < seq) + 1;
+		}
 		#add(traced, answers) {
 			const { event, seq } = traced;
 			if (event.type === "Invoked" && !isRead(event.operation)) {
@@ -44352,6 +44623,7 @@ ${[...lines, ...below].join("\n")}
 				if (event.op === write.op && event.outcome.type === "Ok") write.acknowledged = traced;
 			} else if (event.type === "Duplicated" || event.type === "Delivered") {
 				if (this.#carriers.has(traced.cause)) this.#carriers.add(seq);
+				if (this.#allCarriers.has(traced.cause)) this.#allCarriers.add(seq);
 			} else if (event.type === "Sent") {
 				const packet = unwrapped(event.packet);
 				if (packet.type === "Request" && packet.op === write.op) write.command = packet.command;
@@ -44359,10 +44631,14 @@ ${[...lines, ...below].join("\n")}
 				const isCarrier = carries(packet.message, write.command);
 				if (isCarrier) this.#carriers.add(seq);
 				if (isCarrier || this.#carriers.has(answers)) write.sent.push(seq);
+				const hasWrite = carriesAnyWrite(packet.message);
+				if (hasWrite) this.#allCarriers.add(seq);
+				if (hasWrite || this.#allCarriers.has(answers)) this.#allSent.push(seq);
 			}
 		}
 	};
 	var carries = ({ body }, command) => body.type === "AppendEntries" && body.entries.some(({ payload }) => payload.type === "command" && payload.text === command);
+	var carriesAnyWrite = ({ body }) => body.type === "AppendEntries" && body.entries.some(({ payload }) => payload.type === "command");
 	// www/features/figures/state/readouts.ts
 	init_sliced();
 	init_appearance();
@@ -44396,6 +44672,10 @@ ${[...lines, ...below].join("\n")}
 		}];
 	}
 	function ofWrite(ui, name, costs, { seq }) {
+		if (name === "messages") return {
+			value: String(costs.messagesBefore(seq)),
+			label: labelOf$1(ui, "messages in all")
+		};
 		const { messages, latencyUs = null } = costs.before(seq) ?? {};
 		if (name === "write-latency") return {
 			value: latencyUs === null ? UNKNOWN : duration(latencyUs),
@@ -44716,6 +44996,7 @@ ${[...lines, ...below].join("\n")}
 		"makes a majority": "个构成多数派",
 		"make a majority": "个构成多数派",
 		"may fail": "个节点可宕机",
+		"messages in all": "条消息（总计）",
 		"message per write": "条消息（每次写入）",
 		"messages per write": "条消息（每次写入）",
 		"write latency": "写入延迟"
@@ -45309,6 +45590,8 @@ ${[...lines, ...below].join("\n")}
 		"# of # have the entry": "#/# 存有该条目",
 		"# of # up": "#/# 在线",
 		memory: "内存",
+		match: "匹配",
+		"# and # compare entry #: #": "# 与 # 比较条目 #：#",
 		"lost without power": "断电即丢失",
 		disk: "磁盘",
 		survives: "断电不丢失",
@@ -45509,13 +45792,14 @@ ${[...lines, ...below].join("\n")}
 		Back: "上一步",
 		Next: "下一步",
 		Time: "时间",
-		"Open in the playground": "在演练场中打开",
+		"Open in Raft Playground": "在 Raft 演练场中打开",
 		Open: "打开"
 	};
 	/** The earlier wording of a label. Published figures use it as a key. */
 	var FORMER = {
 		"# of # confirmed": "# of # copies",
 		"#=#": "# is #",
+		"Open in Raft Playground": "Open in the playground",
 		"vote?": "RequestVote",
 		"pre-vote?": "PreVote",
 		stale: "wrong",

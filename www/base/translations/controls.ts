@@ -26,6 +26,7 @@ export const CONTROL_LABELS = {
   'makes a majority': '个构成多数派',
   'make a majority': '个构成多数派',
   'may fail': '个节点可宕机',
+  'messages in all': '条消息（总计）',
   'message per write': '条消息（每次写入）',
   'messages per write': '条消息（每次写入）',
   'write latency': '写入延迟',

@@ -162,6 +162,8 @@ const CHINESE = {
   '# of # have the entry': '#/# 存有该条目',
   '# of # up': '#/# 在线',
   memory: '内存',
+  match: '匹配',
+  '# and # compare entry #: #': '# 与 # 比较条目 #：#',
   'lost without power': '断电即丢失',
   disk: '磁盘',
   survives: '断电不丢失',
@@ -388,7 +390,7 @@ const CHINESE = {
   Back: '上一步',
   Next: '下一步',
   Time: '时间',
-  'Open in the playground': '在演练场中打开',
+  'Open in Raft Playground': '在 Raft 演练场中打开',
   Open: '打开',
 } as const;
 
@@ -398,6 +400,7 @@ export type Label = keyof typeof CHINESE;
 const FORMER: Partial<Record<Label | keyof typeof MOVE_LABELS, string>> = {
   '# of # confirmed': '# of # copies',
   '#=#': '# is #',
+  'Open in Raft Playground': 'Open in the playground',
   'vote?': 'RequestVote',
   'pre-vote?': 'PreVote',
   stale: 'wrong',

@@ -109,7 +109,7 @@ export function entryTexts(cell: LogCell, ui: Styled): string[] {
   return ui.appearance || ui.names ? texts : [cell.text, ...texts];
 }
 
-function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
+export function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   const { ui, dispatch, settledIndex = 0 } = view;
   const grid = sizedFor(cell.index, view.grid);
   const emphasis = emphasisOfEntry(s.id, cell, ui.spotlight);

@@ -37,7 +37,9 @@ export interface LogLayer {
 
 /** A column to the right of the logs. */
 export interface LogAside extends Pick<LogLayer, 'legend'> {
-  readonly heading: Label;
+  readonly heading?: Label;
+  /** Draws the entries, the removed ones too, if they do not stand in one line. */
+  readonly entries?: LogLayer;
   /** How much of its width is space on its left. */
   readonly inset?: number;
   /** The least vertical space that it needs between the entries of two logs. */

@@ -56,6 +56,10 @@ export interface LogsLook {
   readonly layers?: readonly LogLayer[];
   /** Draws behind all rows, and takes no room. */
   readonly backdrop?: (grid: LogGrid, rows: readonly { server: ServerFrame; y: number }[]) => unknown;
+  /** Draws above all rows. */
+  readonly overlay?: LogsLook['backdrop'];
+  /** The height that the overlay needs below the last row. */
+  readonly footer?: number;
   /** Whether an entry shows only its term, as in the paper's figures. Then twice as many fit. */
   readonly hasOnlyTerms?: boolean;
   /** Whether the leader's nextIndex and matchIndex are drawn. */
@@ -156,8 +160,7 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   const view = {
     grid,
     layers: [
-      ENTRIES,
-      ...(news?.removedLayers(grid, right) ?? [REMOVED]),
+      ...(aside?.entries ? [aside.entries] : [ENTRIES, ...(news?.removedLayers(grid, right) ?? [REMOVED])]),
       ...layers,
       countsLayer(shownCounts, frame),
     ],
@@ -183,15 +186,12 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
       ? clamp(lastIndex + 1 - grid.from, 1, grid.count)
       : grid.count;
   const hasHeader = !ui.isTerse || grid.from > 1 || ui.spotlight?.hasIndexes || ui.selection !== null;
-  const backdrop = look.backdrop?.(
-    grid,
-    rows.map((row) => ({ server: row.server, y: topOf(row) })),
-  );
+  const placed = rows.map((row) => ({ server: row.server, y: topOf(row) }));
   const content = svg`<g transform=${translate(plan)}>
-      ${backdrop}${scroll?.slider ?? nothing}${hasHeader ? indexHeader({ ...grid, count: used }, 7) : nothing}${news?.removedHeading(grid, right, 7)}
+      ${look.backdrop?.(grid, placed)}${scroll?.slider ?? nothing}${hasHeader ? indexHeader({ ...grid, count: used }, 7) : nothing}${news?.removedHeading(grid, right, 7)}
       ${look.title && grid.from === 1 ? label(look.title, { x: 0, y: 7 }, FONT_SIZE, 'log-index start') : nothing}
-      ${aside ? label(fitted([labelOf(ui, aside.heading)], asideWidth), { x: right + (asideWidth + (aside.inset ?? 0)) / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
-      ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
+      ${aside?.heading ? label(fitted([labelOf(ui, aside.heading)], asideWidth), { x: right + (asideWidth + (aside.inset ?? 0)) / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
+      ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}${look.overlay?.(grid, placed)}
       ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? legendOf(layout, ui, look) : nothing}
       ${notes?.draw({ grid, rows: rows.map(extentOf), left: -plan.x, bottom: plan.legendTop + plan.legend.height })}
     </g>`;
@@ -339,9 +339,9 @@ function planFor(
 ) {
   const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, showsNews, fills, notes } = look;
   const { top = 0, bottom = 0, beforeLegend = 0 } = notes ?? {};
-  const given = ui.size.logs;
+  const [given, footer] = [ui.size.logs, look.footer ?? 0];
   const count = Math.max(...rows.map(({ place }) => place)) + 1;
-  const [added, asideWidth] = [addedHeight(rows) + top + bottom, aside?.width(given.width) ?? 0];
+  const [added, asideWidth] = [addedHeight(rows) + top + bottom + footer, aside?.width(given.width) ?? 0];
   const triangles = hasIndexes ? TRIANGLES : 0;
   const between = Math.max(triangles, aside?.spaceBetween ?? 0);
   // A line under an entry needs more space than its outline.
@@ -386,7 +386,7 @@ function planFor(
     const cell = { width: round(chosen.column - GAP), height: cellHeight };
     const grid: LogGrid = { ...chosen, row, cell, fontSize: FONT_SIZE };
     const right = grid.left + grid.count * grid.column + extra + after;
-    const legendTop = HEADER_HEIGHT + count * row + addedHeight(rows) + beforeLegend + 3.5;
+    const legendTop = HEADER_HEIGHT + count * row + addedHeight(rows) + footer + beforeLegend + 3.5;
     const spare = free - count * row - legendHeight;
     // The added lines push the later rows down, and leave the earlier ones where they are. So does a legend that wraps beside a card.
     const y = top + clamp((spare + added + (showsNews ? legendHeight - LEGEND_LINE : 0)) / 2, 0, spare);

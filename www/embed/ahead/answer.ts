@@ -9,21 +9,25 @@ import { IMAGE_WIDTHS } from '../../features/figures/export/story.ts';
 import { svgLines } from '../../features/figures/export/svg.ts';
 import { withText } from '../../features/figures/export/svg-text.ts';
 import { type FigurePanel, panelsOf } from '../../features/figures/layout/panels.ts';
+import { elementHeight, reservedStyle } from '../../features/figures/layout/reserved-height.ts';
 import { storyHeader } from '../../features/figures/layout/story.ts';
 import { storyHeight } from '../../features/figures/layout/story-height.ts';
 import { type StoryPicture, svgOf } from '../../features/figures/layout/story-pictures.ts';
-import { storyAlt } from '../../features/figures/layout/story-text.ts';
+import { neededNotes, storyAlt } from '../../features/figures/layout/story-text.ts';
 import type { FigurePlan } from '../../features/figures/state/plan.ts';
 import { builtInPuzzle, readBuiltIn } from '../../features/puzzles/catalog.ts';
+import { guestFields } from '../../features/share/answer-embed.ts';
 import { type AnswerFile, storyTextOf, type TopicFile } from '../../run/scenario/answer-file.mjs';
 import type { Topic } from '../../run/scenario/topics.ts';
 import { withFields } from '../../stage/scene/edit-figure-text.ts';
+import { figureSceneOf } from '../../stage/scene/figure-link.ts';
 import { lineErrorsText, readFigureText, textFields } from '../../stage/scene/figure-text.ts';
 import { LABELS } from '../../stage/state/chinese.ts';
 import { momentOf } from '../../stage/state/moment.ts';
 import { HeadlessCanvas } from '../headless/canvas.ts';
 import { allPainters, plannedFigure } from '../headless/figure.ts';
 import { markupOf } from './markup.ts';
+import { withOpenedFigure } from './opened-figure.ts';
 import { prerenderedPanels } from './panels.ts';
 
 export { hashedName } from '../../features/figures/export/scope.ts';
@@ -43,6 +47,8 @@ export interface DrawnStory {
   /** Its panels, legend and footnotes. They need {@link styleSheet}. */
   readonly html: string;
   readonly alt: string;
+  /** The footnotes without which a single panel would mislead. */
+  readonly notes: string;
   /** What *Share* needs without an engine: the checks of a link, and the height of an iframe. */
   readonly sharing: { readonly release: string; readonly fingerprint: string; readonly height: number };
   /** The shared ones, and then those of each case. */
@@ -108,6 +114,9 @@ export async function drawStory(answer: Pick<AnswerFile, 'slug' | 'title' | 'sto
     return {
       html: withRawHtml((raw) => body((picture) => raw(inline(picture)))),
       alt: storyAlt(title, plan, panels),
+      notes: neededNotes(panels)
+        .map(([sentence, term = '']) => sentence.replace('#', term))
+        .join(' '),
       sharing: {
         ...(await linkChecks(storyTextOf(answer))),
         height: storyHeight(plan, moment, { ...figure.scene, source: answer.slug }, narrow),
@@ -121,6 +130,39 @@ export async function drawStory(answer: Pick<AnswerFile, 'slug' | 'title' | 'sto
     plan?.free();
     session.free();
   }
+}
+
+/** An answer as one frame in a post. */
+export interface DrawnFrame {
+  /** What *Share* needs without an engine. `rooms` is JSON: the room without the heading, and with it. */
+  readonly sharing: { readonly deciding: number; readonly notes: string; readonly rooms: string };
+  readonly file: string;
+}
+
+export async function drawFrame(
+  answer: Pick<AnswerFile, 'slug' | 'title' | 'story'>,
+  deciding: number,
+  { notes }: DrawnStory,
+): Promise<DrawnFrame> {
+  const story = { title: answer.title, text: storyTextOf(answer), deciding, notes };
+  const rooms = [];
+  let file = '';
+  for (const hasHeading of [false, true]) {
+    const text = withFields(story.text, guestFields(story, { hasHeading }));
+    const room = await withOpenedFigure(text, { view: 'stage', ...figureSceneOf(text) }, (figure) => {
+      const { plan, moment, scene } = figure;
+      file ||= withText(
+        figureSvg(new PictureRenderer('light', fileCanvas), figure, moment, IMAGE_WIDTHS.wide),
+        text,
+      );
+      return {
+        height: elementHeight(plan, moment, scene, IMAGE_WIDTHS.wide),
+        style: reservedStyle(plan, moment, scene),
+      };
+    });
+    rooms.push(room);
+  }
+  return { sharing: { deciding, notes, rooms: JSON.stringify(rooms) }, file };
 }
 
 export async function drawTopic(topic: Pick<TopicFile, 'slug' | 'title' | 'story'>): Promise<DrawnStill> {

@@ -7,6 +7,7 @@ import { USUAL_WIDTHS } from '../../features/figures/layout/height.ts';
 import { panelsOf } from '../../features/figures/layout/panels.ts';
 import { storyHeader } from '../../features/figures/layout/story.ts';
 import { svgOf } from '../../features/figures/layout/story-pictures.ts';
+import { headingOf } from '../../features/figures/layout/story-text.ts';
 import { PICTURE_STYLES } from '../../features/figures/pictures/styles.ts';
 import { hasControls, NARROW } from '../../features/figures/state/outline.ts';
 import { INITIAL_FIGURE } from '../../features/figures/state/state.ts';
@@ -29,7 +30,7 @@ import { prerenderedPanels } from './panels.ts';
 const PLACE = `:host(.as-figure:not([theme=light],[theme=dark])){color-scheme:inherit}
 :host(.as-figure) .filling{position:static;height:100%}:host(.as-figure) .root{flex:1 1 auto}
 .root{border-radius:var(--radius);background:var(--card);background:light-dark(rgb(from currentcolor 255 255 255/calc(g - 128)),rgb(from currentcolor 30 32 36/calc(128 - g)))}
-@container (width<${NARROW}px){.figure:first-child{display:none}}@container (width>=${NARROW}px){.figure+.figure{display:none}}`;
+@container (width<${NARROW}px){.figure:has(+.figure){display:none}}@container (width>=${NARROW}px){.figure+.figure{display:none}}`;
 
 /**
  * Styling and laying out the pictures that are out of sight would delay the one in sight. Their size does not depend on their content, but
@@ -54,10 +55,11 @@ export function prerenderedFigure(
   text: string,
   given: StatedScene,
   textSize: number,
+  column?: keyof typeof USUAL_WIDTHS,
 ): Promise<{ drawn: TemplateResult; hasControls: boolean }> {
   return withOpenedFigure(text, given, ({ session, scene, plan, buttons, slider, moment }) => {
     if (scene.story && plan.form.kind === 'stills') {
-      const title = scene.asked || moment.frame.title;
+      const title = headingOf(scene, moment.frame);
       const { body, deciding } = prerenderedPanels({ plan, scene }, panelsOf(plan, moment).panels, '');
       const header = storyHeader({
         ui: plan,
@@ -85,7 +87,8 @@ export function prerenderedFigure(
       hasPlayed: false,
     };
     const card = scene.isPlayable ? playableCard : figureCard;
-    const cards = html`${card(props, shown, USUAL_WIDTHS.wide)}${card(props, shown, USUAL_WIDTHS.narrow)}`;
+    const columns = column ? [column] : (['wide', 'narrow'] as const);
+    const cards = html`${columns.map((one) => card(props, shown, USUAL_WIDTHS[one]))}`;
     // A puzzle needs a script, so until then it is its task and its position.
     const drawn = hasPuzzle(scene)
       ? html`<h2 class="story-title">${scene.task}</h2><div>${cards}</div>`

@@ -58,6 +58,7 @@ export async function firstPicture(options: FirstPictureOptions = {}): Promise<s
     text,
     asFigure ? stated : { view: 'stage', controls: 'play', atUs },
     textSize,
+    options.column,
   );
   const style = stylesheet
     ? `<link rel="stylesheet" href="${escapeXml(stylesheet)}">`
@@ -65,6 +66,6 @@ export async function firstPicture(options: FirstPictureOptions = {}): Promise<s
   // In a shadow root, the styles of the picture and those of the page do not meet.
   return markupOf(html`<span slot="first-picture" data-text-size=${textSize} theme=${theme ?? nothing} class=${asFigure ? 'as-figure' : nothing}><template shadowrootmode="open"><div class="filling">
     <div class="root" lang="en" dir="ltr">${drawn}</div>
-    <div class="about"><span>${stated.story ? nothing : caption}</span>${hasControls ? nothing : html`<a>Open in the playground</a>`}</div>
+    <div class="about"><span>${stated.story ? nothing : caption}</span>${hasControls ? nothing : html`<a>Open in Raft Playground</a>`}</div>
   </div></template></span>`).replace('<div', () => `${style}<div`);
 }

@@ -12,6 +12,8 @@ export interface FirstPictureOptions extends Omit<RaftPlaygroundAttributes, 'src
   stylesheet?: string;
   /** The size of your page's text in pixels, with which the labels grow. Default: 16. */
   textSize?: number;
+  /** Draws only for a column of 358 px, or only for one of 680 px, which halves the HTML. Default: both. */
+  column?: 'narrow' | 'wide';
 }
 
 /** Returns HTML for the inside of `<raft-playground view="stage">`. Rejects if the scenario or a field is wrong. */

@@ -24,6 +24,14 @@ const LABELS: Readonly<Record<ShareFormat, string>> = {
   picture: translatable('Copy live picture'),
   tag: translatable('Copy HTML'),
   frame: translatable('Copy iframe'),
+  svg: translatable('Copy SVG'),
+};
+
+/** Where each way to embed belongs. */
+const PLACES: Readonly<Partial<Record<ShareFormat, string>>> = {
+  block: translatable('For Hugo, Jekyll, MkDocs and the like'),
+  tag: translatable('For a page whose HTML you write'),
+  frame: translatable('For a site that takes no scripts'),
 };
 
 /** Discord's limit, in characters. */
@@ -37,7 +45,7 @@ interface Copyable {
   /** Whether the key is about to change again. */
   readonly isWaiting?: boolean;
   readonly formats: readonly ShareFormat[];
-  /** Shows only the main button. The text still appears if it has to be copied by hand. */
+  /** Shows only the main button, or the three usual ways to embed. The text still appears if it has to be copied by hand. */
   readonly isFolded?: boolean;
   readonly ifTooLong: string;
   /** As in the state. */
@@ -81,15 +89,20 @@ export class CopyBox {
     const button = (one: ShareFormat) =>
       html`<button type="button" class="share-button ${one === format ? 'primary' : ''}" ?disabled=${!textOf(one)}
         @click=${(event: Event) => this.#copy(one, textOf(one) ?? '', event.target as HTMLElement)}>${t(LABELS[one])}</button>`;
+    const ways = formats.filter((one) => one in PLACES);
+    const others = formats.filter((one) => !ways.includes(one) && (!isFolded || one === format));
+    const way = (one: ShareFormat) => html`<div>${button(one)}<small>${t(PLACES[one] ?? '')}</small></div>`;
     return html`<div class="share-copy">
+      ${ways.length > 0 ? html`<div class="share-ways">${ways.map(way)}</div>` : nothing}
       <textarea class="mono share-text ${isHidden ? 'folded' : ''}" tabindex=${isHidden ? -1 : nothing} ?hidden=${text === null} aria-label=${t('Text to copy')} readonly rows=${isEmbedding(format) ? 7 : 4} .value=${text ?? ''} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>
-      <div class="share-buttons">${(isFolded ? [format] : formats).map(button)}
+      <div class="share-buttons">${others.map(button)}
         <span class="soft" role="status">${t(status) || (formats.map(textOf).includes(null) ? ifTooLong : '')}</span></div>
       ${made && text && !isEmbedding(format) && text.length > LONGEST_MESSAGE ? lengthWarning(text, made.snippet) : nothing}
       ${text && made?.snippet.url?.omitted ? omissionWarning(made.snippet.url.omitted) : nothing}
       ${text && format === 'picture' && made?.snippet.livePicture ? this.#saveHint(made.snippet.livePicture, text) : nothing}
       ${made && isEmbedding(format) ? hints(format, made.snippet, page, given).map((hint) => html`<p class="soft aside">${hint}</p>`) : nothing}
-      ${isLocalUrl(page) ? localWarning(format) : nothing}
+      ${isEmbedding(format) ? html`<p class="soft aside">${t('You may publish and change it, under the MIT or the Apache 2.0 licence.')}</p>` : nothing}
+      ${isLocalUrl(page) && format !== 'svg' ? localWarning(format) : nothing}
     </div>`;
   }
 
@@ -139,6 +152,7 @@ function hints(
   { formats, isFolded }: Copyable,
 ): unknown[] {
   const all: unknown[] = [];
+  if (format === 'svg') return all;
   if (format === 'block' || format === 'picture') {
     const guide = new URL('docs/embedding.html#where-the-script-goes', page).href;
     const link = html`<a class="link" target="_blank" rel="noopener" href=${guide} hreflang="en">${t('where it goes')}</a>`;

@@ -32,7 +32,14 @@ interface FigureSource {
   /** A link keeps the reader's changes apart from the author's text, so that *Reset* can remove them. */
   readonly linked?: { readonly text: string; readonly changes: StatedScene['history'] };
   readonly ownPage?: string;
+  /** The player of an answer is embedded without the answer's heading. */
+  readonly isAnswer?: boolean;
 }
+
+const WITHOUT_STORY = new Map([
+  ['story', null],
+  ['source', null],
+]);
 
 export function shareableFigure(props: ShareProps): Shareable<StoryOptions> {
   const { state, viewModel } = props;
@@ -112,12 +119,13 @@ function storyVersions(text: string, props: ShareProps): [StoryVersion, ...Story
         ['playing', null],
       ]),
     );
-  const step = () => versionOf(playerSource('This step', withControls('steps'), props), state);
+  const isAnswer = state.isEmbedded && isOwnPage(state);
+  const step = () =>
+    versionOf({ ...playerSource('This step', withControls('steps'), props), isAnswer }, state);
   if (plan.story.isTooLong) {
     const aboutImage = `This story has ${plan.story.stops} stops, too many for one image, so the image shows the current one. The link and the embed have them all.`;
     return [{ ...step(), aboutImage }];
   }
-  const isAnswer = state.isEmbedded && isOwnPage(state);
   const whole = {
     label: 'The whole story',
     text: scene.statedControls === 'none' ? text : withControls(null),
@@ -144,7 +152,7 @@ function playerSource(label: string, authors: string, { state, viewModel }: Shar
 }
 
 function versionOf(
-  { label, text, atUs = 0, linked, ownPage }: FigureSource,
+  { label, text, atUs = 0, linked, ownPage, isAnswer }: FigureSource,
   state: StateWithShare,
 ): StoryVersion {
   // Variations of one story can have the same title.
@@ -170,7 +178,11 @@ function versionOf(
     stem,
     image: (column, signal) => draw({ width: IMAGE_WIDTHS[column], signal }),
     async snippet(isEmbedded, withFingerprint) {
-      if (isEmbedded) return { ...(await embedSnippet(text, withFingerprint)), livePicture };
+      if (isEmbedded)
+        return {
+          ...(await embedSnippet(isAnswer ? withFields(text, WITHOUT_STORY) : text, withFingerprint)),
+          livePicture,
+        };
       const snippet = await linkSnippet(linked?.text ?? text, withFingerprint, linked?.changes);
       return { ...snippet, ...(ownPage && answerLink(ownPage)) };
     },

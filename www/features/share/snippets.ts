@@ -13,7 +13,7 @@ const VIEW_HEIGHT = 580;
 /** MDX refuses a `style` that is a string, but passes this spelling on. HTML ignores the case. */
 const STYLE = 'Style';
 
-export type ShareFormat = 'link' | 'markdown' | 'block' | 'picture' | 'frame' | 'tag';
+export type ShareFormat = 'link' | 'markdown' | 'block' | 'picture' | 'frame' | 'tag' | 'svg';
 
 export const isEmbedding = (format: ShareFormat): boolean => format !== 'link' && format !== 'markdown';
 
@@ -38,6 +38,8 @@ export interface Snippet {
   readonly theme?: string;
   /** The room that a figure needs: in pixels, and as a `style` attribute that suits phones too. */
   readonly room?: { readonly height: number; readonly style: string };
+  /** A chart is copied as its picture. A live one would make each reader download and run the experiment. */
+  readonly svg?: string;
   /** The SVG that `markdown.js` replaces with the figure. */
   readonly livePicture?: { readonly file: string; draw(): Promise<string> };
 }
@@ -58,6 +60,7 @@ export const isArticle = (stated: StatedScene): boolean => {
 export function snippetText(format: ShareFormat, snippet: Snippet, page: string): string | null {
   const { title, url, alt, ownPage, livePicture, figureText, blockText = figureText } = snippet;
   if (format === 'block') return blockText === undefined ? null : codeBlock(blockText);
+  if (format === 'svg') return snippet.svg ?? null;
   if (format === 'tag') return tag(snippet, page);
   if (url === null) return null;
   if (format === 'frame') return frame(snippet, url, page);

@@ -2,6 +2,7 @@
 
 import { nothing } from 'lit-html';
 import { t, translatable } from '../../base/translations/t.ts';
+import type { EmbedChoices } from './answer-embed.ts';
 import { type AnswerOffer, type AnswerOptions, answerChoices, answerTexts } from './answer-options.ts';
 import type { Chosen, Shareable, ShareTab } from './form.ts';
 import { checkbox, radioGroup } from './inputs.ts';
@@ -19,9 +20,11 @@ export interface StoryVersion {
   readonly aboutImage?: string;
   /** Only a reader's case can begin with a question and its answer. */
   readonly answer?: CaseAnswer;
-  snippet(isEmbedded: boolean, withFingerprint: boolean): Promise<Snippet>;
+  snippet(isEmbedded: boolean, withFingerprint: boolean, choices?: Partial<EmbedChoices>): Promise<Snippet>;
   /** An SVG document. */
   image(column: ImageColumn, signal: AbortSignal): Promise<string>;
+  /** An answer of the website has this too, because it is embedded as one frame, unless the sender chooses otherwise. */
+  frameImage?(): Promise<string>;
 }
 
 interface CaseAnswer {
@@ -31,7 +34,7 @@ interface CaseAnswer {
   versionWith(chosen: Partial<AnswerOptions>): Promise<StoryVersion>;
 }
 
-export interface StoryOptions extends AnswerOptions {
+export interface StoryOptions extends AnswerOptions, EmbedChoices {
   readonly position: number;
   readonly isNarrow: boolean;
 }
@@ -71,10 +74,12 @@ export function shareableStory(
       return (chosen.tab === 'image' && aboutImage) || ABOUT[chosen.tab](label.toLowerCase());
     },
     snippet: async (chosen, withFingerprint) =>
-      (await finished(chosen)).snippet(chosen.tab === 'embed', withFingerprint),
+      (await finished(chosen)).snippet(chosen.tab === 'embed', withFingerprint, chosen),
     image(chosen, choose) {
-      const { label, stem } = versionOf(chosen);
+      const { label, stem, frameImage } = versionOf(chosen);
       const column = (chosen.isNarrow ?? isOnPhone) ? 'narrow' : 'wide';
+      if (frameImage && chosen.tab === 'embed' && !chosen.isStrip)
+        return { key: 'frame', stem, draw: frameImage };
       const key = JSON.stringify([
         label,
         column,
@@ -97,13 +102,23 @@ export function shareableStory(
       return answer ? answerTexts(...answer, choose) : nothing;
     },
     options(chosen, choose) {
-      const { tab, position = 0, isNarrow = isOnPhone } = chosen;
+      const { tab, position = 0, isNarrow = isOnPhone, isStrip = false, hasHeading = false } = chosen;
       const answer = answerOf(chosen);
       return [
         versions.length > 1
           ? radioGroup(t('What to share'), position, labels, (position) => choose({ position }))
           : nothing,
         answer ? answerChoices(...answer, choose) : nothing,
+        tab === 'embed' && versionOf(chosen).frameImage
+          ? [
+              checkbox('All panels, as a strip', isStrip, (isStrip) => choose({ isStrip })),
+              checkbox(
+                isStrip ? 'With the question and all footnotes' : 'With the question',
+                hasHeading,
+                (hasHeading) => choose({ hasHeading }),
+              ),
+            ]
+          : nothing,
         tab === 'image'
           ? checkbox(t('One column, for phones'), isNarrow, (isNarrow) => choose({ isNarrow }))
           : nothing,

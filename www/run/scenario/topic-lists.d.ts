@@ -2,6 +2,11 @@
 
 type TopicList<Item> = readonly import('./topics.ts').TopicGroup<Item>[];
 
+declare module 'virtual:topics/figures' {
+  const groups: TopicList<{ readonly name: string; readonly title: string; readonly text: string }>;
+  export default groups;
+}
+
 declare module 'virtual:topics/lessons' {
   const groups: TopicList<{
     readonly name: string;

@@ -65,9 +65,10 @@ async function togglePlayer(): Promise<void> {
 }
 
 async function share(): Promise<void> {
-  // Once the element has replaced the panels, only it knows what the screen shows.
-  if (stills.hidden)
-    return (await live)?.shadowRoot?.querySelector<HTMLElement>('[data-story=share]')?.click();
+  // Only the element knows what its player or a reader's variation shows.
+  const shown = stills.hidden ? (await live)?.shadowRoot : null;
+  if (shown?.querySelector('.figure, .variation'))
+    return shown.querySelector<HTMLElement>('[data-story=share]')?.click();
   const code = await import('./share.ts').catch(() => null);
   status.textContent = code ? '' : 'Share could not be loaded. Check your connection, and reload the page.';
   code?.shareAnswer(source, story);

@@ -8,6 +8,7 @@ export const HEADINGS: Readonly<Record<EntryKind, string>> = {
   answers: 'Questions',
   topics: 'Topics',
   article: 'Article',
+  figures: 'Figures',
   lessons: 'Lessons',
   scenarios: 'Scenarios',
   puzzles: 'Puzzles',

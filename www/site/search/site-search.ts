@@ -7,7 +7,16 @@ import { Spelling } from '../../base/search/spelling.ts';
 import { isChinese } from '../../base/search/words.ts';
 import { type Excerpt, excerptOf, marked } from './excerpt.ts';
 
-export const KINDS = ['answers', 'topics', 'article', 'lessons', 'scenarios', 'puzzles', 'manual'] as const;
+export const KINDS = [
+  'answers',
+  'topics',
+  'article',
+  'figures',
+  'lessons',
+  'scenarios',
+  'puzzles',
+  'manual',
+] as const;
 export type EntryKind = (typeof KINDS)[number];
 
 export interface SearchResult {
@@ -38,6 +47,7 @@ export class SiteSearch {
     answers: new Collection(),
     topics: new Collection({ leastShare: 0.5 }),
     article: new Collection(),
+    figures: new Collection(),
     lessons: new Collection(),
     scenarios: new Collection(),
     puzzles: new Collection(),

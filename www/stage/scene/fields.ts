@@ -115,7 +115,7 @@ export const FIELDS = {
     answeredUs: optional('answered', TIME),
     /** Makes `answers` short: in their given order, and with what has led to them instead of their reasons. A `replay` then has no tabs, and smaller pictures. */
     isBrief: field('brief', FLAG, false),
-    /** The number of the panel that a `story` shows beside its answer, before all others. It counts through all cases. */
+    /** The number of the panel that a `story` shows beside its answer, before all others. It counts through all cases. A figure with *Back* and *Next* opens at that stop. */
     deciding: optional('deciding', COUNT),
     /** Answers with one moment, and names the rule behind it. In a `story`, that is the panel `deciding`, whose caption becomes the answer. Otherwise it is the time `answered`. */
     isPointed: field('pointed', FLAG, false),
@@ -190,7 +190,7 @@ export const FIELDS = {
     stops: optional('stops', oneOf(['say', 'all'])),
     /** Names for servers, clients and regions, of up to 16 characters each: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario still uses `S1`, or the names of its `servers` line. */
     names: optional('names', NAMES),
-    /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats`, `changes`, `legend`, `what-if`, `arrows` and `rules`, or single servers and clients, such as `S3` or `C1`. Like every field, it also takes the names of a line such as `servers A B C`. */
+    /** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats`, `changes`, `legend`, `what-if`, `heading`, `footnotes`, `arrows` and `rules`, or single servers and clients, such as `S3` or `C1`. Like every field, it also takes the names of a line such as `servers A B C`. */
     hide: optional('hide', HIDE),
     /** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
     clip: optional('clip', CLIP),
@@ -220,8 +220,8 @@ export const FIELDS = {
     whatIfAfter: optional('what-if-after', COUNT, { inFragment: 'after' }),
     /** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
     serverClick: optional('server-click', oneOf(['crash', 'cut']), { inFragment: 'click' }),
-    /** Shows numbers beside the picture: any of `quorum`, `messages-per-write` and `write-latency`. */
-    readouts: optional('readouts', someOf(['quorum', 'messages-per-write', 'write-latency'])),
+    /** Shows numbers beside the picture: any of `quorum`, `messages`, `messages-per-write` and `write-latency`. */
+    readouts: optional('readouts', someOf(['quorum', 'messages', 'messages-per-write', 'write-latency'])),
     /** The language of a figure's labels, and of the results of its steps: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
     lang: optional('lang', IDENTIFIER),
     /** Replaces single labels, such as `leader=primary, follower=replica`. */

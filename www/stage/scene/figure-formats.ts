@@ -192,6 +192,8 @@ const PARTS = [
   'arrows',
   'rules',
   'what-if',
+  'heading',
+  'footnotes',
 ];
 
 export const HIDE: Format<readonly string[]> = {

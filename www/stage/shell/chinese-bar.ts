@@ -4,7 +4,7 @@ import { BAR_LABELS } from '../../base/translations/zh/bar.ts';
 
 const LABELS: Readonly<Record<string, string>> = { ...BAR_LABELS, Play: BAR_LABELS['Play|page'] };
 /** Links to the other pages are marked as English. */
-const TRANSLATED_PAGES = ['play', 'learn', 'puzzles'];
+const TRANSLATED_PAGES = ['play', 'learn', 'puzzles', 'figures'];
 
 export function translateBar(bar: HTMLElement): void {
   bar.lang = 'zh-Hans';
@@ -20,7 +20,9 @@ export function translateBar(bar: HTMLElement): void {
     const { page } = element.dataset;
     if (page && !TRANSLATED_PAGES.includes(page)) element.setAttribute('hreflang', 'en');
   }
-  for (const link of bar.querySelectorAll<HTMLAnchorElement>('.site-name, [data-page=learn]'))
+  for (const link of bar.querySelectorAll<HTMLAnchorElement>(
+    '.site-name, [data-page=learn], [data-page=figures]',
+  ))
     link.href += 'zh/';
   Object.assign(bar.querySelector('.site-language') ?? {}, { lang: 'en', textContent: 'English' });
 }

@@ -5,7 +5,7 @@ import { chosenLanguage, LINKED_LANGUAGE, tabLanguage } from './language.ts';
 export function switchTo(language: 'zh' | 'en'): void {
   const failure = chosenLanguage.write(language);
   tabLanguage.write(null);
-  // The article and the pages of *Learn* have a page for each language.
+  // The article, *Figures* and the pages of *Learn* have a page for each language.
   const edition = document.querySelector<HTMLAnchorElement>(`.actions a[hreflang^=${language}]`);
   if (edition) {
     location.assign(edition.href);

@@ -119,7 +119,7 @@ test('a question without its answers is a picture, a link, a frame and an elemen
   );
   await button(page, 'They cannot').click();
   await expect(sentence(page)).toContainText('Right.');
-  await expect(page.getByRole('link', { name: 'Open in the playground' })).toHaveAttribute(
+  await expect(page.getByRole('link', { name: 'Open in Raft Playground' })).toHaveAttribute(
     'href',
     /\?logs=12\/13\/14&ask=arise&guess=cannotarise&answer=checked$/,
   );

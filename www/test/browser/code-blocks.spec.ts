@@ -380,7 +380,7 @@ test('a reader solves the puzzle in a code block, and the text below it stays in
   await expect(page.getByText('Solved in 2 moves')).toBeVisible();
   await expect(page.getByText('The author needs 2 moves.')).toBeVisible();
   expect(await place()).toBe(before);
-  const [stage] = await Promise.all([page.context().waitForEvent('page'), press('Open in the playground')]);
+  const [stage] = await Promise.all([page.context().waitForEvent('page'), press('Open in Raft Playground')]);
   await expect(stage.getByRole('region', { name: 'Puzzle' })).toContainText('Solved in 2 moves');
 });
 

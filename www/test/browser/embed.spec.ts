@@ -99,7 +99,7 @@ freshTest('an embedded element sends events to its page and links to the playgro
     scenario: expect.stringContaining('title An election'),
     branch: 0,
   });
-  const open = there.getByRole('link', { name: 'Open in the playground' });
+  const open = there.getByRole('link', { name: 'Open in Raft Playground' });
   expect(decodeURIComponent((await open.getAttribute('href')) ?? '')).toContain('title+An+election');
   const remix = there.getByRole('link', { name: 'Remix' });
   await expect(remix).toHaveAttribute('href', /\?edit#raft\+1\/by=\S+\/title\+An\+election[\w+/.=-]*$/);

@@ -126,7 +126,7 @@ for (const [name, url] of Object.entries({ 'an answer': PARTITION, 'a story': ST
     await expectText(page).toContain('title What if B crashes?');
   });
 
-freshTest('in a post, Share and Open in the playground send the variation @slow', async ({ page }) => {
+freshTest('in a post, Share and Open in Raft Playground send the variation @slow', async ({ page }) => {
   const { empty, close } = await hosts();
   await page.goto(empty);
   await page.evaluate(() => {
@@ -143,7 +143,7 @@ freshTest('in a post, Share and Open in the playground send the variation @slow'
   await page.keyboard.press('Escape');
   await expect(button(page, 'Share')).toBeFocused();
   const screen = await screenOf(page);
-  const link = page.getByRole('link', { name: 'Open in the playground' });
+  const link = page.getByRole('link', { name: 'Open in Raft Playground' });
   await link.hover();
   await expect(link).toHaveAttribute('href', /\/is=/);
   await page.goto((await link.getAttribute('href')) ?? '');

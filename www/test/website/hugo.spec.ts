@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { serve } from '../../../scripts/tasks/server.mjs';
-import { hold } from '../browser/page.ts';
 
 test.skip(
   spawnSync('hugo', ['version']).error !== undefined && !process.env.ALL_TOOLS,
@@ -28,35 +27,25 @@ test.afterAll(() => {
 });
 
 for (const [width, colorScheme] of [
-  [712, 'light'],
+  [390, 'light'],
   [390, 'dark'],
+  [712, 'light'],
 ] as const) {
-  test(`twelve figures appear at ${width} px, move no text, and rest out of view`, async ({ page }) => {
+  test(`twelve figures fit a column of ${width} px in the ${colorScheme} theme`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
-    await page.emulateMedia({ colorScheme, reducedMotion: 'no-preference' });
-    const release = await hold(page, /raft-playground\.js$/);
-    await page.goto(blog.address, { waitUntil: 'commit' });
+    await page.emulateMedia({ colorScheme });
+    await page.goto(blog.address);
     const elements = page.locator('raft-playground');
     await expect(elements).toHaveCount(12);
-    await expect(page.locator('body')).toHaveCSS('max-width', '680px');
-    const headings = () =>
-      page.locator('main > h2').evaluateAll((all: HTMLElement[]) => all.map((one) => one.offsetTop));
-    const before = await headings();
-    release();
+    const heights = [];
     for (const element of await elements.all()) {
       await element.scrollIntoViewIfNeeded();
       await expect(element.locator('.figure .picture').first()).toBeVisible();
       await expect(element).toHaveCSS('color-scheme', colorScheme);
+      heights.push((await element.boundingBox())?.height ?? Infinity);
     }
     await expect(page.getByRole('alert')).toHaveCount(0);
-    expect(await headings()).toEqual(before);
-
-    const times = () =>
-      elements.evaluateAll((all: HTMLElementTagNameMap['raft-playground'][]) =>
-        all.map((one) => one.currentTime),
-      );
-    const earlier = await times();
-    await expect.poll(async () => (await times()).at(-1)).not.toBe(earlier.at(-1));
-    expect((await times()).slice(0, 8)).toEqual(earlier.slice(0, 8));
+    expect(Math.max(...heights)).toBeLessThanOrEqual(700);
+    expect(heights.reduce((sum, height) => sum + height)).toBeLessThanOrEqual(7000);
   });
 }

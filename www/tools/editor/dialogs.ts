@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { CopyBox } from '../../features/share/copy-box.ts';
 import { checkbox } from '../../features/share/inputs.ts';
 import { TOO_LONG } from '../../features/share/run.ts';
+import type { ShareFormat } from '../../features/share/snippets.ts';
 import { time } from '../../run/explain/format.ts';
 import type { AnswerStory } from '../../run/scenario/answer-stories.ts';
 import { icons } from '../../stage/panels/icons.ts';
@@ -16,7 +17,7 @@ import {
   storeDraft,
   unsavedDrafts,
 } from './drafts.ts';
-import { ANSWER_STORIES, EXAMPLES, emptyCluster, exampleText } from './examples.ts';
+import { ANSWER_STORIES, EXAMPLES, emptyCluster, exampleText, FIGURES } from './examples.ts';
 import { falseCaptionNotice } from './false-captions.ts';
 import type { LiveText } from './live-text.ts';
 import { exclusive } from './options/choices.ts';
@@ -71,6 +72,8 @@ export function examplesDialog(
       () => open({ text }, name),
     );
   }
+  const figure = ({ name, title, text }: (typeof FIGURES)[number]) =>
+    html`<li><button type="button" @click=${() => open({ text }, name)}>${title}</button></li>`;
   const empty = (servers: number) =>
     html`<button type="button" class="share-button" @click=${() => open({ text: emptyCluster(servers) })}>${servers} servers</button>`;
   function row(draft: SavedDraft, at: number): TemplateResult {
@@ -96,6 +99,7 @@ export function examplesDialog(
       <label class="share-button share-file">Open an SVG or a text<input type="file" class="visually-hidden" accept=".svg,.raft,.txt" @change=${fileChosen} /></label></div>
     ${names.length > 0 ? html`<h3>Your drafts</h3><ul class="drafts">${unsaved.map(unsavedRow)}${drafts.map(row)}</ul><p class="soft drafts-note">${EVICTION_NOTE}</p>` : nothing}
     <div class="tiles">${EXAMPLES.map(example)}</div>
+    <section class="answer-stories"><h3>Figures <a class="link" href="figures/">See them all</a></h3><ul>${FIGURES.map(figure)}</ul></section>
     ${answerList(({ slug, text }) => open({ text }, `questions/${slug}`))}`;
   return { title: 'Examples', view };
 }
@@ -174,11 +178,12 @@ export function exportDialog(
     hasSolution = !isOn;
     redraw();
   };
+  const embedFormats: ShareFormat[] = reading.scene.chart === undefined ? ['block', 'tag', 'frame'] : ['svg'];
   const copyBox = new CopyBox(redraw);
   const copying = (isEmbedded: boolean) => [
     copyBox.render({
       key: isEmbedded || `${seen?.seenUs} ${hasSolution}`,
-      formats: isEmbedded ? ['block', 'tag', 'frame'] : ['link', 'markdown'],
+      formats: isEmbedded ? embedFormats : ['link', 'markdown'],
       ifTooLong: TOO_LONG,
       playgroundUrl: null,
       snippet: (withFingerprint) =>

@@ -1,5 +1,6 @@
-// The texts that an author can start from: recipes for pictures, the stories of the answers, and empty clusters.
+// The texts that an author can start from: the files of `figures/`, other recipes, the stories of the answers, and empty clusters.
 
+import groups from 'virtual:topics/figures';
 import { Lazy } from '../../base/engine/lazy.ts';
 
 /** Those of `steps/` are not listed. They remain for released links. */
@@ -12,9 +13,20 @@ const FILES = import.meta.glob<string>(
   },
 );
 
-/** By the name of its file. Figures come first. */
-export const exampleText = (name: string): string | undefined =>
-  Object.entries(FILES).find(([path]) => path.endsWith(`/${name}.raft`))?.[1];
+export const FIGURES = groups.flatMap(({ items }) => items);
+
+/** Released links have these names. Each opens the figure that has replaced its example. */
+const RETIRED: Readonly<Record<string, string>> = {
+  'election-steps': 'election',
+  'lost-write': 'fsync',
+  repair: 'log-repair',
+};
+
+/** By the name of its file. */
+export function exampleText(name: string): string | undefined {
+  const figure = FIGURES.find((one) => one.name === (RETIRED[name] ?? name));
+  return figure?.text ?? Object.entries(FILES).find(([path]) => path.endsWith(`/${name}.raft`))?.[1];
+}
 
 export const ANSWER_STORIES = new Lazy(() => import('../../run/scenario/answer-stories.ts'));
 

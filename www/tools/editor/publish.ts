@@ -5,10 +5,12 @@ import { parseScenario } from '../../base/engine/engine.ts';
 import { outlineOf } from '../../base/engine/outline.ts';
 import { serverNames, startUsOf } from '../../base/engine/scenario.ts';
 import { captionText } from '../../diagrams/appearance.ts';
+import { figureFile } from '../../features/figures/export/figure-files.ts';
 import { publishingChanges } from '../../features/figures/export/published.ts';
 import { hashedName } from '../../features/figures/export/scope.ts';
 import { linkWithoutSolution } from '../../features/figures/export/unsolved-link.ts';
 import { isTimeless } from '../../features/figures/state/outline.ts';
+import { USUAL_WIDTHS } from '../../features/figures/state/surroundings.ts';
 import { builtInPuzzle, readBuiltIn } from '../../features/puzzles/catalog.ts';
 import { withNamedPuzzle } from '../../features/puzzles/named.ts';
 import { readPuzzleText } from '../../features/puzzles/puzzle.ts';
@@ -97,6 +99,9 @@ export async function figureSnippet(
   hasSolution = false,
 ): Promise<Snippet> {
   if (isEmbedded) {
+    const scene = figureSceneOf(whole);
+    if (scene.chart !== undefined)
+      return { title: titleOf(whole), url: null, scene, svg: await chartSvg(whole, scene) };
     const figureText = publishedText(whole);
     return { ...(await embedSnippet(withNamedPuzzle(figureText), withFingerprint, changes)), figureText };
   }
@@ -105,4 +110,11 @@ export async function figureSnippet(
   // A link to one stop opens the player there.
   const link = authorsLinkOf(asFigureText(changes ? whole : linkedText(whole), new Map()), changes);
   return snippetOf(link, link.scene.asked || titleOf(whole), withFingerprint);
+}
+
+/** As `raft picture` draws it. */
+async function chartSvg(text: string, scene: StatedScene): Promise<string> {
+  const { signal } = new AbortController();
+  const look = { format: 'svg', theme: 'light', width: USUAL_WIDTHS.wide, atUs: 0 } as const;
+  return (await figureFile(text, scene, { ...look, signal, report() {} })).text();
 }

@@ -8,6 +8,7 @@ export const BAR_LABELS = {
   'Play|page': '演练场',
   Puzzles: '谜题',
   Questions: '问答',
+  Figures: '插图',
   Editor: '编辑器',
   Tools: '工具',
   'Ask the logs': '日志推演',

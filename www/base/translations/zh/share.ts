@@ -24,6 +24,12 @@ export const SHARE_LABELS = {
   'Copy live picture': '复制可交互图片',
   'Copy HTML': '复制 HTML',
   'Copy iframe': '复制 iframe',
+  'For Hugo, Jekyll, MkDocs and the like': '适用于 Hugo、Jekyll、MkDocs 等',
+  'For a page whose HTML you write': '适用于自己编写 HTML 的网页',
+  'For a site that takes no scripts': '适用于不能加载脚本的网站',
+  'You may publish and change it, under the MIT or the Apache 2.0 licence.':
+    '你可以按照 MIT 或 Apache 2.0 许可证发布和修改它。',
+  'Copy SVG': '复制 SVG',
   'A file or an embed has only the current variation.': '文件和嵌入只包含当前分支。',
   'Saved #.': '已保存 #。',
   'This page does not name a playground that links could open. Share an image or a file instead.':

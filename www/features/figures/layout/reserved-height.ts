@@ -3,9 +3,15 @@
 import { wrapped } from '../../../diagrams/text-size.ts';
 import { hasPuzzle, type Scene } from '../../../stage/scene/scene.ts';
 import type { ToldMoment } from '../../../stage/state/sentence.ts';
-import { automaticLines, HEIGHTS, hasControls, NARROW, PADDING } from '../state/outline.ts';
+import { automaticLines, HEIGHTS, hasControls, LEADING, NARROW, PADDING } from '../state/outline.ts';
 import type { FigurePlan } from '../state/plan.ts';
-import { contentWidth, PLAIN_PAGE, pictureScale, USUAL_WIDTHS } from '../state/surroundings.ts';
+import {
+  contentWidth,
+  PLAIN_PAGE,
+  pictureScale,
+  type Surroundings,
+  USUAL_WIDTHS,
+} from '../state/surroundings.ts';
 import { leastDrawnWidth } from './columns.ts';
 import { arrangeControls } from './control-rows.ts';
 import { drawFigure } from './draw.ts';
@@ -20,6 +26,9 @@ const USUAL_FONT = 0.9;
 const MARGIN = 50;
 /** The legend of a `playable` figure has two lines on a phone. */
 const LEGEND_HEIGHTS = { wide: 26, narrow: 46 };
+
+/** As in embed/in-article.css. */
+const CAPTION = { scale: 0.875, gap: 6 };
 
 /** The height of the whole element, with its sentence, controls and link. */
 export function elementHeight(
@@ -48,7 +57,16 @@ export function elementHeight(
   const pictures = zoom * (height - 2 * PADDING) + (hasTabs || pictureTabs ? HEIGHTS.tabs : 0);
   if (hasPuzzle(scene))
     return Math.ceil(POSITION_ZOOM * pictures + besidesPosition(scene, room, surroundings));
-  return Math.ceil(pictures + besidesPictures(lines, arrangeControls(plan, scene, room).rows, surroundings));
+  const { rows } = arrangeControls(plan, scene, room);
+  return Math.ceil(
+    pictures + besidesPictures(lines, rows, surroundings) + captionHeight(scene, width, surroundings),
+  );
+}
+
+function captionHeight({ caption }: Scene, width: number, { textSize }: Surroundings): number {
+  if (!caption) return 0;
+  const size = CAPTION.scale * textSize;
+  return CAPTION.gap + wrapped(caption, width, USUAL_FONT * size).length * LEADING * size;
 }
 
 /** A `style` attribute that gives the element its height before any script runs. */

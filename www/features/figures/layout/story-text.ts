@@ -25,6 +25,9 @@ const SETTING_NOTES: readonly (readonly [name: keyof SettingValues, value: strin
   ['reads', 'stale', 'Reads use #.', 'the mode “Any server”', 'stale-read'],
 ];
 
+/** Without the note on one of these, a story would seem to show what Raft normally does. */
+const UNUSUAL = ['no-op off', 'reads leader-local', 'reads stale'];
+
 /** Each of these settings has no effect while its rule is off. */
 const RULE_OF_SETTING: Partial<Record<keyof SettingValues, string>> = {
   'pre-vote': 'pre-vote',
@@ -42,12 +45,17 @@ const LONGEST_ALT = 400;
 
 export const UNTITLED = 'A run of Raft';
 
+/** The heading of a story in a post; empty for none. */
+export const headingOf = ({ asked, hide }: Scene, { title }: { readonly title: string }): string =>
+  asked || (hide?.includes('heading') ? '' : title);
+
 export const panelsOfCase = (panels: readonly FigurePanel[], index: number | null): FigurePanel[] =>
   panels.filter(({ caseIndex }) => caseIndex === index);
 
 /** A setting that differs between the panels is the story's subject, so its captions and case labels name it. */
 export function footnotesOf(plan: FigurePlan, scene: Scene, pictures: readonly PlacedPicture[]): Footnote[] {
   const panels = [...new Set(pictures.map(({ panel }) => panel))];
+  if (scene.hide?.includes('footnotes')) return neededNotes(panels);
   const notes: Footnote[] = [];
   const marks = pictures.flatMap(({ changes }) => (changes?.marked.length ? changes : []));
   if (marks.some(({ otherCase }) => otherCase))
@@ -60,6 +68,18 @@ export function footnotesOf(plan: FigurePlan, scene: Scene, pictures: readonly P
     notes.push(['A “get” entry is a read: here, reads #.', 'go through the log', 'how-reads-work']);
   if (scene.pictures?.includes('timers'))
     notes.push(['The height of a wedge is the time left on an #.', 'election timer', 'heartbeats']);
+  return notes;
+}
+
+/** The footnotes without which these panels would mislead. */
+export function neededNotes(panels: readonly FigurePanel[]): Footnote[] {
+  const notes: Footnote[] = [];
+  for (const [name, value, ...note] of SETTING_NOTES)
+    if (
+      UNUSUAL.includes(`${name} ${value}`) &&
+      panels.every(({ frame }) => isInEffect(frame.settings, name, value))
+    )
+      notes.push(note);
   return notes;
 }
 

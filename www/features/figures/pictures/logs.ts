@@ -14,17 +14,20 @@ import { CELL_LINE } from '../../../diagrams/logs/cell-text.ts';
 import { COUNT_WIDTH } from '../../../diagrams/logs/copies.ts';
 import { COMMIT_INDEX, DETAILS, STORAGE } from '../../../diagrams/logs/details.ts';
 import { sample } from '../../../diagrams/logs/legend.ts';
+import { repairLook, spokenChecks } from '../../../diagrams/logs/repair.ts';
 import { headWidth, type LogLayer, styledLegend } from '../../../diagrams/logs/rows.ts';
+import { SHELVES, SHELVES_ROW, spokenShelves } from '../../../diagrams/logs/shelves.ts';
 import { GROUP_GAP, type LogsLook, layOutLogs, stageLogs } from '../../../diagrams/logs/stage-logs.ts';
 import { linesOfEntries } from '../../../diagrams/logs/wrapping.ts';
 import type { LogPosition, LostWrite } from '../../../diagrams/past.ts';
 import type { LayerDefinition } from '../../../diagrams/show.ts';
 import type { RemovedEntry } from '../../../diagrams/spotlight.ts';
 import styles from '../../../diagrams/style/logs-layers.css?inline';
+import { logChecksIn } from '../../../diagrams/trace-queries/log-checks.ts';
 import { lostWritesIn, spokenLosses } from '../../../diagrams/trace-queries/lost-writes.ts';
 import { withRemovedLogs } from '../../../diagrams/trace-queries/removed-logs.ts';
 import type { Ui } from '../../../diagrams/types.ts';
-import type { Frame } from '../../../generated/engine.ts';
+import type { Frame, Scenario } from '../../../generated/engine.ts';
 import { isInitialEntry } from '../../../run/explain/operation.ts';
 import { filledArea, withSize } from '../../../stage/panels/stage/fitted-area.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
@@ -47,6 +50,18 @@ const LAYERS = {
     look: { aside: STATE_MACHINES },
   },
   disks: { label: 'Disks', about: 'A line under the entries that are on disk.', look: { layers: [STORAGE] } },
+  shelves: {
+    label: 'Memory and disk',
+    about:
+      'Two shelves for each server. An entry drops from memory to the disk when it is synced, and a power failure empties the upper shelf. Memory includes the page cache.',
+    look: { aside: SHELVES },
+  },
+  repair: {
+    label: 'Log repair',
+    about:
+      "The two entries that a leader and a follower have compared last, with the follower's answers so far: “no” or “match”. It shows one follower at a time, until its log is repaired.",
+    look: {},
+  },
 } satisfies Record<string, LayerDefinition & { look: LogsLook }>;
 
 export const logs: PictureDefinition = {
@@ -66,7 +81,7 @@ export const logs: PictureDefinition = {
 export const terms: PictureDefinition = {
   about: 'logs with only the terms, as in the paper',
   traits: { time: 'moment' },
-  layers: { indexes: LAYERS.indexes, disks: LAYERS.disks },
+  layers: { indexes: LAYERS.indexes, disks: LAYERS.disks, repair: LAYERS.repair },
   button: { label: 'Logs as terms' },
   styles: '',
   paint: (session, scene, request) => painting({ hasOnlyTerms: true }, session, scene, request),
@@ -77,6 +92,30 @@ export const terms: PictureDefinition = {
 const ZOOM = { fromWidth: 500, most: 1.3 };
 /** The heights of a log alone and with a cluster, of the legend, and of the indexes together with a line of replaced entries. */
 const HEIGHTS = { row: 34, compactRow: 29, legend: 38, rest: 34 };
+
+function leastWidthOf({ hasOnlyTerms, aside }: LogsLook): number {
+  if (hasOnlyTerms) return 200;
+  if (aside === SHELVES) return 165; // two cases stand side by side on a phone
+  return aside ? 360 : 300;
+}
+
+function checkLayers(layers: PictureChoice['layers'], scenario: Scenario): void {
+  refuseTogether(layers, 'state', 'values');
+  refuseTogether(layers, 'shelves', 'state');
+  refuseTogether(layers, 'shelves', 'values');
+  for (const layer of ['state', 'repair'] as const) if (layers.includes(layer)) requireRaft(layer, scenario);
+}
+
+function spokenAside({ aside }: LogsLook, frame: Frame, ui: Ui): string[] {
+  if (aside === SHELVES) return spokenShelves(summarizeBySide(frame, ui).servers, ui);
+  return aside === STATE_MACHINES ? spokenStates(summarizeBySide(frame, ui), ui) : [];
+}
+
+function rowHeight({ layers, hasCluster }: PictureChoice): number {
+  if (layers.includes('shelves')) return SHELVES_ROW;
+  if (layers.includes('state')) return STATE_ROW;
+  return hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
+}
 
 function chosenLook(base: LogsLook, { layers, hasCluster }: PictureChoice): LogsLook {
   const chosen = { ...base, hasCluster, isGrouped: hasCluster };
@@ -95,21 +134,22 @@ function onStage(base: LogsLook, request: StageRequest): TemplateResult {
   const chosen = chosenLook(base, request);
   const isGrouped = request.hasCluster && !ui.spotlight?.keepsOrder;
   const struck = struckWrites(ui, lost, frame);
-  const look = { ...chosen, isGrouped, layers: layersWithLosses(chosen, struck), scrolls: true };
+  const repair =
+    request.layers.includes('repair') && repairLook(checksOnStage(request.viewModel, '')(frame), ui);
+  const look = { ...chosen, ...repair, isGrouped, layers: layersWithLosses(chosen, struck), scrolls: true };
   return filledArea('logs', withLosses(ui, struck), (zoomed) =>
     stageLogs(frame, zoomed, look, request.dispatch),
   );
 }
 
 const lostOnStage = keptFor(lostWritesIn);
+const checksOnStage = keptFor(logChecksIn);
 
 function painting(base: LogsLook, session: SessionView, scene: Scene, request: PaintRequest): Painting {
-  const { hasCluster, layers } = request;
-  const scenario = session.scenario();
-  const hasState = layers.includes('state');
+  const [{ hasCluster, layers }, scenario] = [request, session.scenario()];
   requireServers(base.hasOnlyTerms ? 'terms' : 'logs', scenario, request);
-  refuseTogether(layers, 'state', 'values');
-  if (hasState) requireRaft('state', scenario);
+  checkLayers(layers, scenario);
+  const checksAt = layers.includes('repair') ? logChecksIn(session) : null;
   const stops = stopFrames(session, scene, request);
   const entries = scenario.protocol === 'raft' && { entries: entriesLegend(stops) };
   const chosen = chosenLook({ ...base, ...entries }, request);
@@ -121,14 +161,13 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
   const notes = new FigureAnnotations(session, scenario, request);
   const changes = changesOfStills(scene, request);
   const withNoted = notedEntriesIn(session, notes, changes, request.stills);
-  const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
   const linesAt = (width: number, isPlain: boolean, ui: Ui, { frame }: FigureRoom): number => {
     const beside = headWidth(frame, !isPlain, ui) + COUNT_WIDTH + (chosen.aside?.width(width) ?? 0) + 2;
     return linesOfEntries(scenario, ui.series ?? [frame], width - beside, ui);
   };
   return {
-    ...(!hasState && { column: 'side' }),
-    leastWidth: base.hasOnlyTerms ? 200 : chosen.aside ? 360 : 300,
+    ...(!layers.includes('state') && { column: 'side' }),
+    leastWidth: leastWidthOf(chosen),
     draw(ui, width, given, room) {
       const frame = ui.logFollows ? withNoted(given) : given;
       const lost = lostWrites(frame);
@@ -139,6 +178,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
       const hasLegendBelow = scene.isPlayable && !ui.isStill;
       const look = {
         ...chosen,
+        ...(checksAt && repairLook(checksAt(frame), ui)),
         layers: layersWithLosses(chosen, struck),
         isPlain,
         lines,
@@ -151,9 +191,11 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
       const legend = isExplained && !sharesLegend ? HEIGHTS.legend : 0;
       const { annotations, height: added, spoken } = notes.inLogs(frame, ui, room, Math.floor(width / zoom));
       const needed =
-        drawnCount(request.appearance.shownPart(room.frame)) * (row + (lines - 1) * CELL_LINE) +
+        drawnCount(request.appearance.shownPart(room.frame)) *
+          (rowHeight(request) + (lines - 1) * CELL_LINE) +
         HEIGHTS.rest +
         (sharesLegend && hasCluster ? spareHeight(room) : legend) +
+        (look.footer ?? 0) +
         added;
       const size = { width: Math.floor(width / zoom), height: Math.min(needed, room.height ?? needed) };
       const height = Math.round(size.height * zoom);
@@ -164,7 +206,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
       // A storyboard tries several grids, and renders only one.
       const drawn = guard([shown], () => markedLogs(shown.frame, sized, look, atStop, lost));
       const layout = () => layOutLogs(frame, sized, look);
-      const facts = hasState ? spokenStates(summarizeBySide(frame, ui), ui) : [];
+      const facts = [...spokenAside(chosen, frame, ui), ...spokenChecks(checksAt?.(frame) ?? [], ui)];
       // Otherwise the cluster says it.
       if (!hasCluster || isHidden(ui, 'clients')) facts.push(...spokenLosses(lost, ui));
       return {
@@ -207,8 +249,8 @@ function markedLogs(
   }
   const judged = ui.spotlight?.removed ? { ...ui, spotlight: { ...ui.spotlight, removed: told } } : ui;
   const placed = deleted.length > 0 ? placeDeletions(deleted, layOutLogs(frame, ui, look), ui) : undefined;
-  // The cluster marks the servers themselves.
-  const marked = changes.marked.filter(({ index }) => index || !look.hasCluster);
+  // The cluster marks the servers themselves. A mark on an entry would cover both of its shelves.
+  const marked = changes.marked.filter(({ index }) => (index ? look.aside !== SHELVES : !look.hasCluster));
   const backdrop: LogsLook['backdrop'] = (grid, rows) => [
     logMarks(marked, grid, rows),
     rows.map(({ server, y }) => placed?.drawBeside(server.id, grid, y)),

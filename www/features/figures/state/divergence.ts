@@ -97,7 +97,8 @@ function lookOf({ servers, clients, groups, cuts, saidHolds }: Frame, { pictures
     [one.log, one.commitIndex, one.snapshot, one.state],
     [one.configuration.voters, one.configuration.outgoing, one.configuration.learners],
     pictures?.includes('disks') && [one.syncedIndex, one.onDisk],
-    pictures?.includes('indexes') && one.progress,
+    pictures?.includes('shelves') && [one.syncedIndex, one.unpowered],
+    (pictures?.includes('indexes') || pictures?.includes('repair')) && one.progress,
     pictures?.includes('leases') && one.leaseLeft,
   ]);
   const operations = clients.flatMap(({ current, last }) => [current, last]).filter((op) => op !== null);

@@ -62,7 +62,7 @@ import type {
   PaintRequest,
 } from './painters.ts';
 import { type Route, routeOf } from './stops.ts';
-import { maxStills, stillsOf, storyboardStops } from './storyboard.ts';
+import { maxStills, type StoryboardStop, stillsOf, storyboardStops } from './storyboard.ts';
 import type { Variation } from './variation.ts';
 import type { WritesVerdict } from './verdict.ts';
 
@@ -224,8 +224,8 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<RunsPlan> {
     hasClients && (stated.length > 0 || scenarios.some((one) => isAboutClients(scene, one)));
   const tables = pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === 'table');
   const divergence = scenarios.slice(1).some(hasSteps) ? yield* divergenceOf(planning.cases, scene) : null;
-  const stops =
-    isStoryboard(scene) || scene.story ? storyboardStops(session, divergence, range, scene.stops) : [];
+  const needsStops = isStoryboard(scene) || scene.story || scene.deciding !== null;
+  const stops = needsStops ? storyboardStops(session, divergence, range, scene.stops) : [];
   const stillCount = Math.max(0, ...stops.map(({ number }) => number));
   const planned = { pictures, tables, hasClients, isInSteps, stillCount };
   for (const message of senselessFields(scene, session, planned)) errors.add(message);
@@ -255,7 +255,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<RunsPlan> {
   const rules = rulesOffTexts(scenarios, statedClip, appearance);
   return {
     ...times,
-    ...(yield* playbackOf(planning, scenarios, times, form)),
+    ...(yield* playbackOf(planning, scenarios, times, form, stops)),
     results: shownResults(scene, scenarios, range).map((one) => ({
       text: captionText({ appearance }, one),
       key: captionKey(one),
@@ -266,7 +266,6 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<RunsPlan> {
       label: withNames({ appearance }, label) + (rules.ofCases[i] ?? ''),
       verdict: divergence?.cases[i]?.verdict ?? null,
     })),
-    shownCase: scenario.cases?.shown ?? 0,
     pictures,
     paintings,
     tables,
@@ -316,7 +315,8 @@ function* playbackOf(
   scenarios: Scenarios,
   { fromUs, toUs, atUs, hasOwnMoment }: Times,
   form: FigureForm,
-): Sliced<Route & Pick<FigurePlan, 'atUs' | 'hasStopButtons' | 'pace'>> {
+  panels: readonly StoryboardStop[],
+): Sliced<Route & Pick<FigurePlan, 'atUs' | 'shownCase' | 'hasStopButtons' | 'pace'>> {
   const [scenario] = scenarios;
   const lockstep = form.kind === 'lockstep' ? form.lockstep : null;
   const hasButtons = hasStopButtons(scene, scenarios.some(hasSteps));
@@ -331,9 +331,14 @@ function* playbackOf(
     }));
   // A sequence or a timeline opens fully drawn, unless its author asks for Back and Next.
   const opensAtFirst = hasButtons && !scene.playing && (!hasOwnMoment || asksForStops(scene));
+  // A story and a `pointed` answer have their own use for `deciding`.
+  const opensAtDeciding = hasButtons && !scene.playing && !scene.story && !scene.isPointed;
+  const deciding = opensAtDeciding ? panels[(scene.deciding ?? 0) - 1] : undefined;
+  const decidingStop = deciding && lockstep ? route.stops[deciding.number - 1] : deciding;
   return {
     ...route,
-    atUs: opensAtFirst ? route.firstUs : atUs,
+    atUs: decidingStop?.atUs ?? (opensAtFirst ? route.firstUs : atUs),
+    shownCase: deciding?.caseIndex ?? scenario.cases?.shown ?? 0,
     hasStopButtons: hasButtons,
     pace: pacingOf(scenario, lockstep),
   };

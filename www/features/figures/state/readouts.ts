@@ -51,6 +51,8 @@ function ofWrite(
   costs: WriteCosts,
   { seq }: Frame,
 ): Readout {
+  if (name === 'messages')
+    return { value: String(costs.messagesBefore(seq)), label: labelOf(ui, 'messages in all') };
   const { messages, latencyUs = null } = costs.before(seq) ?? {};
   if (name === 'write-latency')
     return {

@@ -13,6 +13,7 @@ import type { SystemPreset } from '../../../run/scenario/system-presets.ts';
 export interface Variation {
   readonly servers?: number;
   readonly seed?: string;
+  readonly protocol?: string;
   readonly settings?: Settings;
   /** Commands in addition to the scenario's. */
   readonly script?: readonly TimedCommand[];
@@ -48,7 +49,10 @@ export function readVariation(action: string, text: string, presets: readonly Sy
       settings.push(...presetNamed(rest, presets).settings);
       header = { ...header, isPreset: true };
     } else if (first === 'seed') header = { ...header, seed: rest };
-    else if (first === 'servers') {
+    else if (first === 'protocol') {
+      header = { ...header, protocol: rest };
+      text = variedText(text, [header]);
+    } else if (first === 'servers') {
       header = { ...header, servers: parseScenario(`raft 1\n${line}`).servers };
       text = variedText(text, [header]); // the next commands can name the new servers
     } else if (isInSteps && (steps.length > 0 || !['set', 'on', 'off'].includes(first ?? ''))) {
@@ -102,7 +106,9 @@ export function isInForce(variations: readonly Variation[], scenario: Scenario):
 export function variedText(text: string, variations: readonly Variation[]): string {
   const servers = variations.findLast((one) => one.servers !== undefined)?.servers;
   // Another size adapts the lines that no longer fit, so it comes first.
-  const resized = servers === undefined ? text : editScenario(text, { servers });
+  let resized = servers === undefined ? text : editScenario(text, { servers });
+  const protocol = variations.findLast((one) => one.protocol !== undefined)?.protocol;
+  if (protocol !== undefined) resized += `\nprotocol ${protocol}`; // the later line wins
   const scenario = parseScenario(resized);
   const { seed, settings, script } = applied(scenario, variations);
   const steps = variations.flatMap((one) => one.steps ?? []);

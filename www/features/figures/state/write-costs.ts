@@ -31,6 +31,10 @@ export class WriteCosts {
   #seq = 0;
   /** The events that send, duplicate or deliver an AppendEntries with the latest write. */
   readonly #carriers = new Set<number | null>();
+  /** The same for any write. */
+  readonly #allCarriers = new Set<number | null>();
+  /** The events that send those, and their replies. */
+  readonly #allSent: number[] = [];
 
   constructor(session: SessionView) {
     this.#session = session;
@@ -60,6 +64,12 @@ export class WriteCosts {
     };
   }
 
+  /** The messages of all writes before an event. One that carries several writes counts once. */
+  messagesBefore(seq: number): number {
+    finish(this.read(seq));
+    return this.#allSent.findLastIndex((one) => one < seq) + 1;
+  }
+
   #add(traced: TraceEvent, answers: number | null): void {
     const { event, seq } = traced;
     if (event.type === 'Invoked' && !isRead(event.operation)) {
@@ -73,6 +83,7 @@ export class WriteCosts {
     } else if (event.type === 'Duplicated' || event.type === 'Delivered') {
       // Nobody sends the network's copy, but it gets a reply.
       if (this.#carriers.has(traced.cause)) this.#carriers.add(seq);
+      if (this.#allCarriers.has(traced.cause)) this.#allCarriers.add(seq);
     } else if (event.type === 'Sent') {
       const packet = unwrapped(event.packet);
       if (packet.type === 'Request' && packet.op === write.op) write.command = packet.command;
@@ -80,6 +91,9 @@ export class WriteCosts {
       const isCarrier = carries(packet.message, write.command);
       if (isCarrier) this.#carriers.add(seq);
       if (isCarrier || this.#carriers.has(answers)) write.sent.push(seq);
+      const hasWrite = carriesAnyWrite(packet.message);
+      if (hasWrite) this.#allCarriers.add(seq);
+      if (hasWrite || this.#allCarriers.has(answers)) this.#allSent.push(seq);
     }
   }
 }
@@ -87,3 +101,6 @@ export class WriteCosts {
 const carries = ({ body }: Message, command: string | null): boolean =>
   body.type === 'AppendEntries' &&
   body.entries.some(({ payload }) => payload.type === 'command' && payload.text === command);
+
+const carriesAnyWrite = ({ body }: Message): boolean =>
+  body.type === 'AppendEntries' && body.entries.some(({ payload }) => payload.type === 'command');

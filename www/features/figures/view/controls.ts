@@ -63,7 +63,7 @@ export function figureControls(
 
 /** The embedded element puts its link here, with this text. */
 function linkPlace(ui: Styled, isShort: boolean): TemplateResult {
-  const [long, short] = ['Open in the playground', 'Open'] as const;
+  const [long, short] = ['Open in Raft Playground', 'Open'] as const;
   // An author who has translated only the long label must not get an English word.
   const mayShorten = labelOf(ui, long) === long || labelOf(ui, short) !== short;
   return html`<span class="figure-link" data-label=${labelOf(ui, isShort && mayShorten ? short : long)}></span>`;

@@ -10,7 +10,7 @@ import { isOwnPage } from '../../../stage/panels/website.ts';
 import { screenOf } from '../../../stage/scene/screen.ts';
 import type { FigurePanel } from '../layout/panels.ts';
 import { storyHeader, withAnswerLink } from '../layout/story.ts';
-import { UNTITLED } from '../layout/story-text.ts';
+import { headingOf, UNTITLED } from '../layout/story-text.ts';
 import { whatIfButton } from '../layout/what-if-button.ts';
 import { type FigureProps, figureSlots } from '../slots.ts';
 import { showsWholeStory } from '../state/outline.ts';
@@ -45,15 +45,20 @@ export function liveStory(
     role=${isWholePage ? 'main' : nothing} lang=${scene.lang || nothing} data-theme=${(isWholePage && scene.theme) || nothing}>
     ${parts}${isWholePage ? openDialog(props) : nothing}
   </div>`;
+  // In somebody else's post, a story has one *What if…?*, and its source in small print at the end.
+  const isGuest = !isOwnPage(state);
   let content: unknown[];
   let deciding: unknown;
   if (plan.form.kind === 'stills') {
     const width = state.page.width - 2 * margin;
     const redraw = () => dispatch({ type: 'sliceDone' });
-    const action = ({ caseIndex, frame: { atUs } }: FigurePanel) =>
-      whatIfButton(plan, 'story-button', (event) =>
+    const last = plan.form.stills.findLast(({ caseIndex }) => !caseIndex);
+    function action({ caseIndex, frame: { atUs } }: FigurePanel): unknown {
+      if (isGuest && (caseIndex !== last?.caseIndex || atUs !== last.frame.atUs)) return nothing;
+      return whatIfButton(plan, 'story-button', (event) =>
         continuations.press(event, props, { caseIndex: caseIndex ?? 0, atUs }),
       );
+    }
     const whatIf = continuations.isOffered(props) ? { action, ...continuations.shown(props, width) } : null;
     if (whatIf?.isPage) return page([problemNotice(props), whatIf.sequel]);
     const panels = livePanels({
@@ -77,7 +82,12 @@ export function liveStory(
       isWholePage ? exploreButton(props) : nothing,
     ];
   }
-  return page([header(props, plan, deciding), content]);
+  const credit = isGuest && origin(state, plan, headingOf(scene, viewModel.frame));
+  return page([
+    header(props, plan, deciding),
+    content,
+    credit ? html`<p class="story-credit">${credit}</p>` : nothing,
+  ]);
 }
 
 const exploreButton = ({ dispatch }: FigureProps): TemplateResult =>
@@ -87,7 +97,7 @@ function header(props: FigureProps, plan: FigurePlan, deciding: unknown): Templa
   const { viewModel, state, dispatch } = props;
   const { scene } = state;
   const { isWholePage: isPage, bars } = screenOf(state);
-  const title = scene.asked || viewModel.frame.title || (isPage ? UNTITLED : '');
+  const title = isPage ? scene.asked || viewModel.frame.title || UNTITLED : headingOf(scene, viewModel.frame);
   const isPlayerOpen = plan.form.kind !== 'stills';
   const hasBothForms =
     plan.story?.stops && !plan.story.isTooLong && showsWholeStory({ ...scene, statedControls: undefined });
@@ -102,7 +112,7 @@ function header(props: FigureProps, plan: FigurePlan, deciding: unknown): Templa
   return storyHeader({
     ui: plan,
     isPage,
-    origin: origin(state, plan, title),
+    origin: isOwnPage(state) ? origin(state, plan, title) : null,
     title,
     answer: plan.answer?.header(scene.variations !== null, homeOf(state)),
     deciding,

@@ -187,5 +187,5 @@ function stageButton({ viewModel, state }: PuzzleProps, { puzzle, text }: Standi
     const url = await linkTo(state, puzzleOnStage(puzzle, state.scene, text));
     if (url) visit(state, url);
   }
-  return html`<button type="button" class="variation-link to-stage" @click=${press}>${labelOf(viewModel.ui, 'Open in the playground')}</button>`;
+  return html`<button type="button" class="variation-link to-stage" @click=${press}>${labelOf(viewModel.ui, 'Open in Raft Playground')}</button>`;
 }

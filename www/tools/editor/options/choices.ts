@@ -77,6 +77,7 @@ const FEATURES = [
 
 const READOUTS = [
   ['quorum', 'Quorum'],
+  ['messages', 'Messages'],
   ['messages-per-write', 'Messages per write'],
   ['write-latency', 'Write latency'],
 ] as const;

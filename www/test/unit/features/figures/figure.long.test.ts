@@ -19,7 +19,7 @@ afterEach(() => vi.useRealTimers());
 
 const ENDLESS = 'raft 1\nservers 3\n@0ms timeout S1\n';
 const RUN = `${ENDLESS}@100ms say "S1 leads."\n@400ms crash S3\n@400ms say "One is down."\n@2s end`;
-const ARTICLE = readFileSync('examples/embed/content/_index.md', 'utf8').replaceAll('<->', '&lt;->');
+const ARTICLE = readFileSync('www/test/figure-elements.html', 'utf8').replaceAll('<->', '&lt;->');
 
 const figure = (attributes: string, text = RUN) =>
   opened(element(`<raft-playground ${attributes}>${text}</raft-playground>`));

@@ -40,7 +40,7 @@ test('a puzzle has only its own buttons, and does not give its answer away', asy
     'Undo',
     'Redo',
     'Start over',
-    'Open in the playground',
+    'Open in Raft Playground',
   ]);
   expect(page.drawn.root.innerHTML).not.toMatch(/Who can win|no majority|elect C|author needs/);
   await page.click('Hint');

@@ -205,7 +205,7 @@ async function leaveStage(link: string, sent: Sent): Promise<void> {
   expectQuestion(stage, sent);
 }
 
-/** The links *Open in the playground* and *Remix* of the element that this markup puts into a page. */
+/** The links *Open in Raft Playground* and *Remix* of the element that this markup puts into a page. */
 async function linksOfEmbed(markup: string): Promise<string[]> {
   document.body.innerHTML = markup.replaceAll('raft-playground', 'embedded-playground');
   const embed = document.querySelector('embedded-playground') as EmbeddedPlayground;
@@ -232,7 +232,7 @@ const markupIn = async (sender: DrawnPage): Promise<string> =>
 
 async function leaveEmbed(sender: DrawnPage, sent: Sent, kind: string): Promise<void> {
   const [open = '', remix = ''] = await linksOfEmbed(await markupIn(sender));
-  await expectStage(open, sent, `${kind}, Open in the playground`);
+  await expectStage(open, sent, `${kind}, Open in Raft Playground`);
   expect(logsAt(await textIn(remix), sender.scene().atUs), `${kind}, Remix, ${sent.where}`).toEqual(
     sent.logs,
   );
