@@ -119,8 +119,8 @@ test('a chart is copied as an SVG', async ({ page }) => {
 
 freshTest(
   'without JavaScript, each figure has its picture and its text',
-  async ({ browser, baseURL = '' }) => {
-    const context = await browser.newContext({ baseURL, javaScriptEnabled: false });
+  async ({ browser, baseURL }) => {
+    const context = await browser.newContext({ baseURL: String(baseURL), javaScriptEnabled: false });
     const page = await context.newPage();
     await page.goto('figures/');
     await expect(page.locator('section:has(.figure .picture) pre:visible')).toHaveCount(NAMES.length);
