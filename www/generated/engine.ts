@@ -190,7 +190,7 @@ change: 'add' | 'learner' | 'remove' | 'voters', servers: readonly string[], via
 /** `null` for a message of any kind. */
 kind: PacketKind | null, from: string, to: string, } | { "type": "planAll", handling: Handling,
 /** `null` for messages of all kinds. */
-kind: PacketKind | null, from: string, to: string, } | { "type": "handle", handling: Handling, message: MessageId, } | { "type": "servers", count: number, } | { "type": "clients", count: number, } | { "type": "operation", client: string, operation: Operation, via?: string | null, withinUs?: number | null,
+kind: PacketKind | null, from: string, to: string, } | { "type": "handle", handling: Handling, message: MessageId, } | { "type": "servers", count: number, region?: string, } | { "type": "clients", count: number, region?: string, } | { "type": "operation", client: string, operation: Operation, via?: string | null, withinUs?: number | null,
 /** What the author calls it. */
 words?: string, } | { "type": "load", client: string, load: Load, } | { "type": "retry", client: string, via?: string | null, } | { "type": "steer",
 /** The whole command, as in a scenario. Only the engine reads it. */
@@ -546,6 +546,8 @@ messages: Array<MessageFrame>,
 lost: Array<LostFrame>,
 /** The groups of a network partition. Servers and clients in no group reach everybody. `null` without a partition. */
 groups: Array<Array<string>> | null,
+/** The scenario's regions, with the servers and clients that have been added to them so far. Missing without regions. */
+regions?: Array<RegionFrame>,
 /** The links that are cut in one direction. */
 cuts: Array<CutFrame>,
 /** What each server and client reaches. */

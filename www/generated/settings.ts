@@ -32,7 +32,7 @@ export interface SettingValues {
   "client-timeout": number;
   "client-retry": number | "never";
   "client-window": number;
-  "contact": "leader" | "random";
+  "contact": "leader" | "random" | "nearest";
   "forwarding": "on" | "off";
   "read-forwarding": "on" | "off";
   "latency": TimeRange;

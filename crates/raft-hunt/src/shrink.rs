@@ -98,7 +98,7 @@ pub(crate) fn as_one_run(scenario: &Scenario) -> Scenario {
         ..scenario.clone()
     };
     let script = &mut scenario.script;
-    script.retain(|timed| !matches!(timed.command, Command::Servers(_) | Command::Clients(_)));
+    script.retain(|timed| !matches!(timed.command, Command::Servers(..) | Command::Clients(..)));
     draw_times(&mut scenario);
     scenario
 }

@@ -1,6 +1,6 @@
 //! What a scenario or a person can do to the cluster, and when.
 
-use crate::{AnnotationTarget, Expected, Fault, Link, Ppm, Procedure, Setting, Steering};
+use crate::{AnnotationTarget, Expected, Fault, Link, Ppm, Procedure, RegionName, Setting, Steering};
 use raft_core::{Change, Duration, Index, NodeId};
 use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, Plan, Text, WorldTime};
 use std::sync::Arc;
@@ -92,10 +92,10 @@ pub enum Command {
     PlanAll(Plan),
     /// `drop m17`: what is done to this message, if it is on its way.
     Handle(Handling, MessageId),
-    /// `servers 6`: starts spare servers until there are this many.
-    Servers(u32),
-    /// `clients 2`: adds clients until there are this many.
-    Clients(u32),
+    /// `servers 6`: starts spare servers until there are this many. After `in tokyo`, they get the latencies of that region.
+    Servers(u32, Option<RegionName>),
+    /// `clients 2`: adds clients until there are this many, in the same way.
+    Clients(u32, Option<RegionName>),
     /// `C1 put x=1 via S3`: a client begins an operation, or queues it if it is busy.
     Client {
         /// The client.

@@ -76,7 +76,7 @@ pub use procedure::Procedure;
 pub use program::{
     Changes, ConsoleLine, Engine, MakeEngine, Moment, NoChanges, OwnFields, Program, Save, Saved,
 };
-pub use region::{Region, RegionName, links_between};
+pub use region::{Region, RegionName, latencies_of, links_between};
 pub use scenario::Scenario;
 pub use scope::{PerLink, PerServer, Scope, link_position};
 pub use setting::{Setting, Settings};

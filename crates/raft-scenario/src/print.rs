@@ -141,8 +141,10 @@ impl Display for Command {
                     .collect();
                 write!(f, "partition {}", groups.join(" | "))
             }
-            Command::Servers(count) => write!(f, "servers {count}"),
-            Command::Clients(count) => write!(f, "clients {count}"),
+            Command::Servers(count, None) => write!(f, "servers {count}"),
+            Command::Clients(count, None) => write!(f, "clients {count}"),
+            Command::Servers(count, Some(region)) => write!(f, "servers {count} in {region}"),
+            Command::Clients(count, Some(region)) => write!(f, "clients {count} in {region}"),
             Command::Isolate(servers) => write!(f, "isolate {}", names(servers)),
             Command::Heal => f.write_str("heal"),
             Command::Cut(link) => write!(f, "cut {link}"),

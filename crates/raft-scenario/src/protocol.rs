@@ -42,7 +42,7 @@ impl Command {
             | Command::Cancel(_)
             | Command::Retry(..)
             | Command::Steer(_)
-            | Command::Servers(_)
+            | Command::Servers(..)
             | Command::Snapshot(_)
             | Command::Client {
                 operation: Operation::Read { .. } | Operation::LeaderWrite { .. },

@@ -1,6 +1,6 @@
 //! Regions: groups of servers and clients with a latency between them.
 
-use crate::{Link, limits};
+use crate::{Link, Scope, Setting, limits};
 use raft_trace::Endpoint;
 use std::fmt::{self, Display, Formatter};
 
@@ -60,6 +60,29 @@ pub fn links_between(regions: &[Region], a: RegionName, b: RegionName) -> Vec<Li
         }
     }
     links
+}
+
+/// The latencies that lines such as `set latency europe<->us 45ms` give the links of one member of `regions`.
+pub fn latencies_of<'a>(
+    member: Endpoint,
+    regions: &[Region],
+    given: impl Iterator<Item = &'a Setting>,
+) -> Vec<Setting> {
+    let mut latencies = Vec::new();
+    for setting in given {
+        match *setting {
+            Setting::Latency(Scope::All, _) => latencies.clear(),
+            Setting::Latency(Scope::Regions(a, b), delay) => {
+                for link in links_between(regions, a, b) {
+                    if link.from == member || link.to == member {
+                        latencies.push(Setting::Latency(Scope::Link(link), delay));
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    latencies
 }
 
 /// Between the two regions of a latency, as in `latency europe<->us 45ms`.

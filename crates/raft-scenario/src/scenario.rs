@@ -76,7 +76,7 @@ impl Scenario {
     #[must_use]
     pub fn all_servers(&self) -> u32 {
         let counts = self.script.iter().filter_map(|timed| match timed.command {
-            Command::Servers(count) => Some(count),
+            Command::Servers(count, _) => Some(count),
             _ => None,
         });
         counts.fold(self.servers, u32::max)
@@ -86,7 +86,7 @@ impl Scenario {
     #[must_use]
     pub fn clients_at(&self, at: WorldTime) -> u32 {
         let counts = self.script.iter().filter_map(|timed| match timed.command {
-            Command::Clients(count) if timed.at <= at => Some(count),
+            Command::Clients(count, _) if timed.at <= at => Some(count),
             _ => None,
         });
         counts.fold(self.clients, u32::max)

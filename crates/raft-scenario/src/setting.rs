@@ -240,7 +240,7 @@ settings! {
         "How many operations a client can have in flight. The others wait."
         "A few clients with many operations can keep a cluster busy.";
     Contact contact "contact" Contact = Contact::Leader, CONTACTS, BOTH, clients "Asks first"
-        "The server that a client tries first: the leader that it last knew, or a random server for each operation.";
+        "The server that a client tries first: the leader that it last knew, or for each operation a random server or the one with the lowest latency.";
     Forwarding forwarding "forwarding" bool = false, ON_OFF, RAFT, clients "Forwarding"
         "A follower forwards a client’s request to the leader that it knows, and relays the answer. Otherwise it refuses and names the leader (§8)."
         "This applies to put, del and reads through the log, as in CockroachDB and Consul. If such an operation ends without success, its client does not know whether it took effect.";
@@ -323,7 +323,11 @@ const RESUME_ORDER: Choice<bool> = Choice("either", &[("timers-first", false), (
 
 const CONTACTS: Choice<Contact> = Choice(
     "the server to ask first:",
-    &[("leader", Contact::Leader), ("random", Contact::Random)],
+    &[
+        ("leader", Contact::Leader),
+        ("random", Contact::Random),
+        ("nearest", Contact::Nearest),
+    ],
 );
 
 const DISKS: Choice<DiskMode> = Choice(

@@ -50,6 +50,8 @@ pub enum Contact {
     Leader,
     /// A random server for each operation.
     Random,
+    /// The server to which the client's link has the lowest latency, for each operation.
+    Nearest,
 }
 
 /// How a disk behaves.

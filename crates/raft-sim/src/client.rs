@@ -8,8 +8,8 @@ use crate::wakeups::Wakeup;
 use raft_core::{Duration, NodeId, Rule};
 use raft_scenario::{Contact, Load, limits};
 use raft_trace::{
-    ClientId, ClientState, Event, Invocation, OpId, Operation, Outcome, Packet, Reply, Request, Seq, Text,
-    WorldTime,
+    ClientId, ClientState, Endpoint, Event, Invocation, OpId, Operation, Outcome, Packet, Reply, Request,
+    Seq, Text, WorldTime,
 };
 
 /// The maximum number of operations that wait behind the current one. Further operations are dropped.
@@ -352,8 +352,9 @@ impl Client {
         let believed = match env.settings.contact {
             Contact::Leader => self.contact,
             Contact::Random => None,
+            Contact::Nearest => self.nearest_server(env),
         };
-        if pending.via.is_some() || believed.is_none() {
+        if pending.via.is_some() || believed.is_none() || env.settings.contact == Contact::Nearest {
             self.forget_search();
         } else if let Some(server) = self.picked_start.take()
             && believed == Some(server)
@@ -382,6 +383,17 @@ impl Client {
             doubtful: false,
         });
         self.ask(self.running.len() - 1, contact, invoked, env);
+    }
+
+    /// Of equally near servers, the first.
+    fn nearest_server(&self, env: &Environment) -> Option<NodeId> {
+        (1..=env.servers).map(NodeId).min_by_key(|server| {
+            let latency = &env.settings.latency;
+            latency
+                .of(Endpoint::Client(self.id), Endpoint::Server(*server))
+                .usual
+                .min
+        })
     }
 
     /// Sends a request to this server.

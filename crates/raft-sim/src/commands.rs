@@ -7,7 +7,7 @@ use crate::environment::SettingChange;
 use crate::isolation::isolation;
 use crate::server::Server;
 use raft_core::{Durable, Duration, NodeId};
-use raft_scenario::{Command, Fault, LEADER, Link, Load, NoEffect, Scope, Setting};
+use raft_scenario::{Command, Fault, LEADER, Link, Load, NoEffect, RegionName, Scope, Setting};
 use raft_trace::{ClientId, Endpoint, Event, Order, OrderLostBecause, Packet, Reachability, Seq};
 use std::sync::Arc;
 
@@ -121,8 +121,8 @@ impl World {
                 }
             }
             Command::Steer(steering) => self.steer(steering.clone()),
-            Command::Servers(count) => self.add_servers(*count),
-            Command::Clients(count) => self.add_clients(*count),
+            Command::Servers(count, region) => self.add_servers(*count, *region),
+            Command::Clients(count, region) => self.add_clients(*count, *region),
             Command::Set(setting) => self.set(setting),
             Command::Say(text, ..) => {
                 self.env.said = Some(text.clone());
@@ -238,7 +238,7 @@ impl World {
     }
 
     /// Starts spare servers until there are this many.
-    fn add_servers(&mut self, servers: u32) {
+    fn add_servers(&mut self, servers: u32, region: Option<RegionName>) {
         let (env, clients) = (&mut self.env, self.clients.len() as u32);
         let first = env.servers + 1;
         if first > servers {
@@ -249,6 +249,7 @@ impl World {
         env.wakeups.grow(servers, clients);
         let added = env.record(None, Event::ServersAdded { servers });
         for id in (first..=servers).map(NodeId) {
+            env.place(Endpoint::Server(id), region, added);
             let mut server = Server::new(id, *env.settings.drift.of(id), env.protocol, None);
             server.start(added, env);
             self.servers.push(server);
@@ -256,14 +257,17 @@ impl World {
     }
 
     /// Adds clients until there are this many.
-    fn add_clients(&mut self, clients: u32) {
+    fn add_clients(&mut self, clients: u32, region: Option<RegionName>) {
         let first = self.clients.len() as u32 + 1;
         if first <= clients {
             self.clients
                 .extend((first..=clients).map(ClientId).map(Client::new));
             self.env.network.grow(self.env.servers, clients);
             self.env.wakeups.grow(self.env.servers, clients);
-            self.env.record(None, Event::ClientsAdded { clients });
+            let added = self.env.record(None, Event::ClientsAdded { clients });
+            for id in (first..=clients).map(ClientId) {
+                self.env.place(Endpoint::Client(id), region, added);
+            }
         }
     }
 

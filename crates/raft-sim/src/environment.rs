@@ -5,9 +5,10 @@ use crate::recorder::{Buffer, EventRecorder};
 use crate::seeded_rng::SeededRng;
 use crate::wakeups::{Armed, HELD, Wakeup, Wakeups};
 use raft_core::{Duration, Index, Input, Instant, NodeId, Output, Raft, Timer};
-use raft_scenario::{Setting, Settings};
+use raft_scenario::{Region, RegionName, Setting, Settings, latencies_of};
 use raft_trace::{
-    Event, Handling, Letter, MessageId, OpId, OperationWords, Packet, Protocol, Seq, Step, Text, WorldTime,
+    Endpoint, Event, Handling, Letter, MessageId, OpId, OperationWords, Packet, Protocol, Seq, Step, Text,
+    WorldTime,
 };
 use std::sync::Arc;
 
@@ -23,6 +24,10 @@ pub(crate) struct Environment {
     pub(crate) settings: Arc<Settings>,
     /// The changes of settings so far.
     pub(crate) changes: Vec<SettingChange>,
+    /// The scenario's regions, and those who have been added to them since.
+    pub(crate) regions: Vec<Region>,
+    /// The latencies with which a scenario with regions begins.
+    pub(crate) first_latencies: Vec<Setting>,
     /// The last change in any log when `membership` last became `when-applied`. Changes up to there go on counting when they are appended.
     pub(crate) appended_changes_end: Index,
     pub(crate) rng: SeededRng,
@@ -84,6 +89,24 @@ pub struct SettingChange {
 }
 
 impl Environment {
+    /// Gives a server or client that the event `added` has created the latencies of its region. No server notices, so no lease ends.
+    pub(crate) fn place(&mut self, newcomer: Endpoint, region: Option<RegionName>, added: Seq) {
+        let Some(region) = self.regions.iter_mut().find(|one| Some(one.name) == region) else {
+            return;
+        };
+        region.members.push(newcomer);
+        let changed = self.changes.iter().map(|change| &change.setting);
+        let given = self.first_latencies.iter().chain(changed);
+        for setting in latencies_of(newcomer, &self.regions, given) {
+            Arc::make_mut(&mut self.settings).apply(&setting);
+            self.changes.push(SettingChange {
+                seq: added,
+                at: self.recorder.at,
+                setting,
+            });
+        }
+    }
+
     /// Records an event that `cause` led to.
     pub(crate) fn record(&mut self, cause: impl Into<Option<Seq>>, event: Event) -> Seq {
         self.recorder.record(cause, event)

@@ -51,7 +51,7 @@ impl World {
             }
             (Command::Retry(..), None) => NoEffect::NothingToRetry,
             (Command::Heal, None) => NoEffect::NothingToHeal,
-            (Command::Cut(_) | Command::Isolate(_) | Command::Servers(_) | Command::Clients(_), None) => {
+            (Command::Cut(_) | Command::Isolate(_) | Command::Servers(..) | Command::Clients(..), None) => {
                 NoEffect::InForce
             }
             (Command::Mend(_), None) => NoEffect::NotCut,

@@ -14,7 +14,7 @@ use crate::seeded_rng::SeededRng;
 use crate::server::Server;
 use crate::wakeups::{Wakeup, Wakeups};
 use raft_core::{Durable, NodeId};
-use raft_scenario::{Command, ConsoleLine, Engine, NoEffect, Scenario, Settings, Timed, limits};
+use raft_scenario::{Command, ConsoleLine, Engine, NoEffect, Scenario, Setting, Settings, Timed, limits};
 use raft_trace::{ClientId, Event, LostBecause, OpId, Packet, Protocol, Seq, Step, TraceEvent, WorldTime};
 use std::mem;
 use std::rc::Rc;
@@ -94,6 +94,8 @@ impl World {
                 holds_clients: false,
                 settings: Arc::new(settings),
                 changes: Vec::new(),
+                regions: scenario.regions.clone(),
+                first_latencies: first_latencies(scenario),
                 appended_changes_end: raft_core::Index(0),
                 rng: SeededRng::new(scenario.seed),
                 protocol: scenario.protocol,
@@ -484,4 +486,18 @@ fn with_end(script: &[Timed], rng: SeededRng) -> Arc<Vec<Timed>> {
     let mut script = drawn(script, rng).unwrap_or_else(|| script.to_vec());
     script.push(Timed::new(WorldTime(limits::TIME.end().0), Command::End));
     Arc::new(script)
+}
+
+/// Only a scenario with regions needs them, and a search clones the world often.
+fn first_latencies(scenario: &Scenario) -> Vec<Setting> {
+    let mut latencies = Vec::new();
+    if !scenario.regions.is_empty() {
+        latencies.extend(
+            scenario
+                .settings
+                .iter()
+                .filter(|one| matches!(one, Setting::Latency(..))),
+        );
+    }
+    latencies
 }

@@ -70,7 +70,7 @@ impl Probe {
                 (Operation::Put { key, value }, Expected::Servers { fact, on })
             }
         };
-        world.act(Command::Clients(client.0));
+        world.act(Command::Clients(client.0, None));
         world.act(Command::Set(Setting::ClientRetry(Some(Duration::millis(400)))));
         let (via, within) = (world.trial.world().leader(), Some(time));
         world.act(Command::Client {

@@ -261,8 +261,8 @@ fn kind_of_command(command: &Command, had_leader: bool) -> LineKind {
         Command::Heal
         | Command::Cancel(_)
         | Command::Mend(_)
-        | Command::Servers(_)
-        | Command::Clients(_)
+        | Command::Servers(..)
+        | Command::Clients(..)
         | Command::Client { .. }
         | Command::LoadStop(_)
         | Command::Say(..)

@@ -95,7 +95,7 @@ fn commits(run: &Run<()>, crashed: &[NodeId], time: Duration, attempt: u64) -> b
     for command in [
         Command::Fault(Fault::Crash, crashed.to_vec()),
         Command::Steer(None),
-        Command::Clients(client.0),
+        Command::Clients(client.0, None),
     ] {
         run.act(start, &command);
     }

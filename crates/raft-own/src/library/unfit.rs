@@ -22,7 +22,7 @@ fn beyond_settings(scenario: &Scenario) -> Option<&'static str> {
     let of_command = scenario.script.iter().find_map(|timed| match timed.command {
         Command::Timeout(_) => Some("`timeout`: a library keeps its own timers"),
         Command::Procedure(_) | Command::Cancel(_) => Some("commands that wait"),
-        Command::Change { .. } | Command::Recover(_) | Command::Servers(_) => Some("membership changes"),
+        Command::Change { .. } | Command::Recover(_) | Command::Servers(..) => Some("membership changes"),
         Command::Transfer(..) => Some("`transfer`"),
         Command::Steer(_) => Some("steps: a library keeps its own timers"),
         Command::Plan(plan) | Command::PlanAll(plan)

@@ -77,14 +77,14 @@ impl Reader {
             | Command::Cut(_)
             | Command::Mend(_)
             | Command::PlanAll(_)
-            | Command::Servers(_) => true,
+            | Command::Servers(..) => true,
             Command::Procedure(procedure) => procedure.server().is_some(),
             // Their effects are read from the events, or the run keeps its times.
             Command::Client { .. }
             | Command::Retry(..)
             | Command::Handle(..)
             | Command::Cancel(_)
-            | Command::Clients(_)
+            | Command::Clients(..)
             | Command::Steer(_)
             | Command::Stall(..)
             | Command::ClockJump(..)

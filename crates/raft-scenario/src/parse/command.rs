@@ -8,8 +8,8 @@ use crate::setting::READS;
 use crate::text::choice::{Examples, OPERATION};
 use crate::text::values::{self, Arrow, Participants, is_client, named_server, starts_with_endpoint};
 use crate::{
-    CaptionSubject, Command, Fault, Keys, LEADER, Link, Load, LoadKind, Pace, ParseError, Procedure, Setting,
-    limits,
+    CaptionSubject, Command, Fault, Keys, LEADER, Link, Load, LoadKind, Pace, ParseError, Procedure,
+    RegionName, Setting, limits,
 };
 use raft_core::{Change, Duration, Index, NodeId};
 use raft_trace::{ClientId, Endpoint, Handling, Operation, PacketKind, Plan, Text};
@@ -359,14 +359,23 @@ impl Parser<'_> {
         }
         let count = self.server_count()?;
         self.added_servers.push((self.time, count));
-        Ok(Command::Servers(count))
+        Ok(Command::Servers(count, self.region_of_newcomers()?))
     }
 
     /// Parses `clients 2`. The lines below can name the new clients from this time on.
     fn add_clients(&mut self) -> Result<Command, ParseError> {
         let count = values::small_number(self.token(), 1..=limits::CLIENTS)?;
         self.added_clients.push((self.time, count));
-        Ok(Command::Clients(count))
+        Ok(Command::Clients(count, self.region_of_newcomers()?))
+    }
+
+    /// Parses the optional `in tokyo`.
+    fn region_of_newcomers(&mut self) -> Result<Option<RegionName>, ParseError> {
+        if self.scenario.regions.is_empty() || self.cursor.name(&["in"]).is_none() {
+            return Ok(None);
+        }
+        let token = self.token();
+        self.known_region(token).map(Some)
     }
 
     pub(crate) fn load(&mut self) -> Result<Vec<Command>, ParseError> {

@@ -222,7 +222,7 @@ impl<'a> Parser<'a> {
         for command in commands {
             match command {
                 Command::End if min < max => return Err(time.unexpected("one time for the end, not a range")),
-                Command::Servers(_) | Command::Clients(_) | Command::Annotate(..) if min < max => {
+                Command::Servers(..) | Command::Clients(..) | Command::Annotate(..) if min < max => {
                     return Err(time.unexpected("one time, not a range"));
                 }
                 _ => {}

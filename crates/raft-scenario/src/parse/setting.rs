@@ -131,7 +131,7 @@ impl Parser<'_> {
         error
     }
 
-    fn known_region(&self, token: Token<'_>) -> Result<RegionName, ParseError> {
+    pub(super) fn known_region(&self, token: Token<'_>) -> Result<RegionName, ParseError> {
         let name = RegionName::new(token.text);
         let is_known = |name: &RegionName| self.scenario.regions.iter().any(|region| region.name == *name);
         name.filter(is_known)

@@ -87,8 +87,8 @@ impl Scenario {
         {
             for timed in &past.script {
                 match timed.command {
-                    Command::Servers(count) => parser.added_servers.push((LAST, count)),
-                    Command::Clients(count) => parser.added_clients.push((LAST, count)),
+                    Command::Servers(count, _) => parser.added_servers.push((LAST, count)),
+                    Command::Clients(count, _) => parser.added_clients.push((LAST, count)),
                     _ => {}
                 }
             }

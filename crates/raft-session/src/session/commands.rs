@@ -285,7 +285,7 @@ impl Session {
 
 fn why_not_for_programs(command: &Command) -> Option<&'static str> {
     match command {
-        Command::Servers(_) => Some("A program's cluster cannot grow."),
+        Command::Servers(..) => Some("A program's cluster cannot grow."),
         Command::Procedure(Procedure::Join(_) | Procedure::Retire(_)) => {
             Some("This command needs the built-in Raft.")
         }

@@ -22,7 +22,7 @@ impl Session {
             && !scripted.any(|timed| {
                 matches!(
                     timed.command,
-                    Command::Set(_) | Command::Servers(_) | Command::Clients(_) | Command::End
+                    Command::Set(_) | Command::Servers(..) | Command::Clients(..) | Command::End
                 )
             });
         let mut settings = self.scenario().settings.clone();

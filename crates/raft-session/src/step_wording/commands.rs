@@ -58,8 +58,8 @@ pub(super) fn carried_out(commands: &[Command]) -> Phrase {
             return say!("The # is now #", who, words(&setting.value()));
         }
         Command::Set(setting) => return say!("The setting # is now #", who, words(&setting.value())),
-        Command::Servers(count) => return say!("There are now # servers", count.to_string()),
-        Command::Clients(count) => return say!("# is ready", ClientId(*count)),
+        Command::Servers(count, _) => return say!("There are now # servers", count.to_string()),
+        Command::Clients(count, _) => return say!("# is ready", ClientId(*count)),
         // These have results of their own, or need none.
         Command::Timeout(_)
         | Command::Transfer(..)

@@ -76,7 +76,7 @@ impl Player {
                 return Ok(Report::silent());
             }
             // Naming a client has created it already.
-            Command::Clients(count) if *count <= self.scenario.clients => {}
+            Command::Clients(count, _) if *count <= self.scenario.clients => {}
             Command::Set(_) => return self.set(commands),
             _ => self.give_with_effect(&commands)?,
         }

@@ -178,7 +178,7 @@ impl Player {
             && self.fork.is_some()
             && number as usize > self.run.state().clients.len()
         {
-            self.give(&[Command::Clients(number)])?;
+            self.give(&[Command::Clients(number, None)])?;
         }
         Ok(())
     }

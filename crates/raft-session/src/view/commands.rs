@@ -58,6 +58,10 @@ pub fn edited(mut scenario: Scenario, changes: &impl Object, engine: MakeEngine)
     Ok(scenario)
 }
 
+fn region_of(command: &impl Object) -> Option<RegionName> {
+    RegionName::new(&command.text("region")?)
+}
+
 /// Keeps the expectations that change what readers see: a failed one marks its caption, and results name an expected violation.
 fn keep_visible_expectations(scenario: &mut Scenario) {
     let mut played = Vec::new();
@@ -170,8 +174,8 @@ pub fn command(it: &impl Object, scenario: &Scenario) -> Option<Command> {
         "plan" => Command::Plan(plan(it)?),
         "planAll" => Command::PlanAll(plan(it)?),
         "handle" => Command::Handle(handling(it)?, MessageId(it.count("message")?)),
-        "servers" => Command::Servers(it.count("count")?),
-        "clients" => Command::Clients(it.count("count")?),
+        "servers" => Command::Servers(it.count("count")?, region_of(it)),
+        "clients" => Command::Clients(it.count("count")?, region_of(it)),
         "operation" => Command::Client {
             client: client(it)?,
             operation: operation(&it.get("operation"))?,

@@ -19,6 +19,7 @@ pub use timer::TimerFrame;
 pub use two_phase::{BallotFrame, PreparedFrame, TwoPhaseFrame};
 
 use super::line_warning::CorrectionFrame;
+use super::scenario::RegionFrame;
 use super::scenario::SettingFrame;
 use raft_core::{Index, Role, Term};
 use raft_trace::{MessageId, OpId, PacketKind, Property, Protocol, Seq, WordedOperation};
@@ -66,6 +67,10 @@ pub struct Frame {
     pub lost: Vec<LostFrame>,
     /// The groups of a network partition. Servers and clients in no group reach everybody. `null` without a partition.
     pub groups: Option<Vec<Vec<String>>>,
+    /// The scenario's regions, with the servers and clients that have been added to them so far. Missing without regions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub regions: Option<Vec<RegionFrame>>,
     /// The links that are cut in one direction.
     pub cuts: Vec<CutFrame>,
     /// What each server and client reaches.

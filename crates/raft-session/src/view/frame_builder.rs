@@ -10,6 +10,7 @@ use super::frame::{
 };
 use super::meaning::{Meaning, MessageEffect};
 use super::names::names;
+use super::scenario::RegionFrame;
 use super::source::View;
 use super::{contents, labels};
 use raft_core::{Body, Configuration, Duration, Index, NodeId, Role, Term};
@@ -68,6 +69,10 @@ impl<'a> View<'a> {
             messages: Vec::new(),
             lost: self.lost(),
             groups: (!groups.is_empty()).then_some(groups),
+            regions: RegionFrame::with_newcomers(scenario, |member| match member {
+                Endpoint::Server(id) => id.0 as usize <= cluster.servers.len(),
+                Endpoint::Client(id) => id.0 as usize <= cluster.clients.len(),
+            }),
             cuts: cuts.collect(),
             reach: facts.reach(),
             sides: facts.partition_sides(),

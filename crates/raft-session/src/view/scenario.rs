@@ -8,9 +8,9 @@ pub use super::setting_frame::{RareTime, ScopeFrame, SettingFrame, TimeRange, Va
 use super::steps::{ToldStepFrame, step_frame};
 use raft_core::{Change, Duration, NodeId};
 use raft_scenario::{
-    AnnotationTarget, Command, Expected, Keys, Link, Load, LoadKind, Pace, Procedure, Scenario, Timed,
+    AnnotationTarget, Command, Expected, Keys, Link, Load, LoadKind, Pace, Procedure, Region, Scenario, Timed,
 };
-use raft_trace::{Endpoint, Handling, MessageId, Operation, PacketKind, Property, Protocol};
+use raft_trace::{ClientId, Endpoint, Handling, MessageId, Operation, PacketKind, Property, Protocol};
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
@@ -75,14 +75,7 @@ impl From<&Scenario> for ScenarioFrame {
             voters: scenario.voters,
             clients: scenario.clients,
             seed: scenario.seed.to_string(),
-            regions: scenario
-                .regions
-                .iter()
-                .map(|region| RegionFrame {
-                    name: region.name.to_string(),
-                    members: names(&region.members),
-                })
-                .collect(),
+            regions: scenario.regions.iter().map(RegionFrame::of).collect(),
             settings: scenario.settings.iter().map(SettingFrame::from).collect(),
             script: scenario.script.iter().map(TimedCommand::from).collect(),
             expected_violation: scenario.expects.iter().find_map(|expect| match expect.what {
@@ -112,6 +105,49 @@ pub struct CasesFrame {
 pub struct RegionFrame {
     name: String,
     members: Vec<String>,
+}
+
+impl RegionFrame {
+    fn of(region: &Region) -> RegionFrame {
+        RegionFrame {
+            name: region.name.to_string(),
+            members: names(&region.members),
+        }
+    }
+
+    /// The regions with those members of the header and of commands such as `servers 6 in tokyo` that exist.
+    pub(super) fn with_newcomers(
+        scenario: &Scenario,
+        exists: impl Fn(Endpoint) -> bool,
+    ) -> Option<Vec<RegionFrame>> {
+        if scenario.regions.is_empty() {
+            return None;
+        }
+        let mut regions = scenario.regions.clone();
+        let (mut servers, mut clients) = (scenario.servers, scenario.clients);
+        for timed in &scenario.script {
+            let mut added = Vec::new();
+            let place = match timed.command {
+                Command::Servers(count, place) => {
+                    added.extend((servers + 1..=count).map(|id| Endpoint::Server(NodeId(id))));
+                    servers = servers.max(count);
+                    place
+                }
+                Command::Clients(count, place) => {
+                    added.extend((clients + 1..=count).map(|id| Endpoint::Client(ClientId(id))));
+                    clients = clients.max(count);
+                    place
+                }
+                _ => continue,
+            };
+            if let Some(region) = regions.iter_mut().find(|region| Some(region.name) == place) {
+                region
+                    .members
+                    .extend(added.into_iter().filter(|member| exists(*member)));
+            }
+        }
+        Some(regions.iter().map(RegionFrame::of).collect())
+    }
 }
 
 /// The protocol that the page calls by this name.
@@ -231,9 +267,15 @@ pub enum CommandFrame {
     },
     Servers {
         count: u32,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        region: Option<String>,
     },
     Clients {
         count: u32,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        region: Option<String>,
     },
     Operation {
         client: String,
@@ -351,8 +393,14 @@ impl From<&Command> for CommandFrame {
                 to: name(plan.to),
             },
             &Command::Handle(handling, message) => Self::Handle { handling, message },
-            &Command::Servers(count) => Self::Servers { count },
-            &Command::Clients(count) => Self::Clients { count },
+            &Command::Servers(count, region) => Self::Servers {
+                count,
+                region: region.map(|name| name.to_string()),
+            },
+            &Command::Clients(count, region) => Self::Clients {
+                count,
+                region: region.map(|name| name.to_string()),
+            },
             Command::Client {
                 client: id,
                 operation,

@@ -94,7 +94,7 @@ impl Sandbox {
             answer: None,
             operations: events,
         };
-        sandbox.act(&Command::Clients(3));
+        sandbox.act(&Command::Clients(3, None));
         // A procedure is a later command.
         for procedure in Vec::from_iter(sandbox.world.procedures()) {
             sandbox.act(&Command::Cancel(procedure));
@@ -302,7 +302,7 @@ impl Sandbox {
 
     /// A timer cannot fire while its server hears a leader.
     fn time_out(&mut self, server: NodeId) {
-        self.act(&Command::Clients(3)); // has no effect, except that the world learns the time
+        self.act(&Command::Clients(3, None)); // has no effect, except that the world learns the time
         if self.world.loyal_for(server) == Duration(0) {
             self.act(&Command::Timeout(server));
         }

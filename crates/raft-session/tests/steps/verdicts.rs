@@ -47,7 +47,7 @@ fn future(mut run: Run<()>, result: &StepResult) -> Future {
     };
     // A new client is on no side of a partition.
     let (client, mut at) = (ClientId(future.end.clients.len() as u32 + 1), result.to);
-    run.act(at, &Command::Clients(client.0));
+    run.act(at, &Command::Clients(client.0, None));
     for _ in 0..WRITES {
         for leader in run
             .state()

@@ -19,6 +19,7 @@ mod network;
 mod orders;
 mod protocol;
 mod recovery;
+mod regions;
 mod storage;
 mod story;
 mod timeouts;

@@ -64,8 +64,8 @@ export const COMMANDS_LABELS = {
   'How many operations a client can have in flight. The others wait.':
     '一个客户端最多同时有多少个在途请求，其余的排队。',
   'Asks first': '先找谁',
-  'The server that a client tries first: the leader that it last knew, or a random server for each operation.':
-    '客户端先尝试哪个节点：它最后知道的 Leader，或每个请求随机选一个。',
+  'The server that a client tries first: the leader that it last knew, or for each operation a random server or the one with the lowest latency.':
+    '客户端首先尝试的节点：它最近知道的 Leader，或者每次操作都随机选一个节点，或者选延迟最低的节点。',
   Forwarding: '转发',
   'A follower forwards a client’s request to the leader that it knows, and relays the answer. Otherwise it refuses and names the leader (§8).':
     'Follower 把客户端的请求转发给它所知的 Leader，再转回结果。否则它会拒绝，并告知 Leader 是谁（§8）。',

@@ -348,7 +348,7 @@ fn further_loads(scenario: &Scenario, troubles: &[Trouble], sequel: Duration) ->
     let mut commands = Vec::new();
     if busy.is_empty() && idle.is_empty() {
         let count = limits::CLIENTS.min(scenario.world().clients + 1);
-        commands.push(Command::Clients(count));
+        commands.push(Command::Clients(count, None));
         idle.insert(ClientId(count));
     }
     let load = Load::every(LoadKind::Put, Duration(sequel.0 / 50));
