@@ -3,9 +3,9 @@
 // It moves the slider of a figure 680 px wide by one position at a time, and waits for the next paint. Chromium's TaskDuration includes
 // the run, style, layout and paint. Memory is measured over a second series of moves, after one to warm up.
 
-import { readFileSync } from 'node:fs';
+import { figureText } from '../site/article-text.mjs';
 
-/** Files in examples/figures. The last one has a button instead of a slider, and is only timed. */
+/** Files in figures/. The last one has a button instead of a slider, and is only timed. */
 const FIGURES = ['random-timeouts', 'lease-clock', 'cluster-size', 'four-systems'];
 const TIMED_RERUNS = 100;
 const MEMORY_RERUNS = 1000;
@@ -19,7 +19,7 @@ export async function measureReruns(browser, address) {
     const tools = await page.context().newCDPSession(page);
     await tools.send('Performance.enable', { timeDomain: 'threadTicks' });
     await page.goto(`${address}THIRD-PARTY-NOTICES.txt`); // any file that runs nothing
-    await page.evaluate(showFigure, readFileSync(`examples/figures/${name}.raft`, 'utf8'));
+    await page.evaluate(showFigure, figureText(`figures/${name}.raft`));
     await page.locator('.figure-controls').waitFor();
 
     const times = [];

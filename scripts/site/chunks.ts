@@ -153,6 +153,7 @@ const OFFLINE_STAGE = [
   'stage/panels/flow/rule-popover.ts',
   'features/reads/latencies.ts',
   'features/reads/comparison.ts',
+  'features/regions/views.ts',
   'stage/controller/replays.ts',
   'stage/controller/move-by-move.ts',
   'features/puzzles/controller/',

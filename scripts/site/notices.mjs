@@ -12,6 +12,11 @@ export const NOTICES_FILE = 'THIRD-PARTY-NOTICES.txt';
 const HEADER =
   'Raft Playground is licensed under MIT or Apache-2.0. It contains the following third-party software.';
 const SEPARATOR = `\n\n${'='.repeat(100)}\n`;
+const COASTS = 'The coasts\n\nMade with Natural Earth (public domain), and simplified.';
+const ROUND_TRIPS = `The round trips between cities
+
+A selection from "Azure network round-trip latency statistics" of 2 July 2026, © Microsoft (https://github.com/MicrosoftDocs/azure-docs).
+Licensed under CC BY 4.0 (https://creativecommons.org/licenses/by/4.0/).`;
 const WASM = 'wasm32-unknown-unknown';
 
 /**
@@ -64,6 +69,8 @@ export function bundleNotices(modules) {
     } else if (file.endsWith('.wasm'))
       throw new Error(`scripts/site/notices.mjs does not know what ${file} contains.`);
     else if (file.endsWith('/generated/program-reader.js')) packages.add('node_modules/acorn');
+    else if (file.endsWith('/generated/coasts.ts')) notices.push(COASTS, notice('world-atlas', 'ISC', 'node_modules/world-atlas'));
+    else if (file.endsWith('/regions/cities.ts')) notices.push(ROUND_TRIPS);
     else if (folder) packages.add(folder);
   }
   for (const folder of packages) {

@@ -77,6 +77,10 @@ const EXAMPLES = {
     'servers A B C\nregion north A\nregion south B C\nleader B',
     'One server in the region north, and two in south',
   ],
+  'cluster map': [
+    'servers A B C\nregion virginia A\nregion london B\nregion frankfurt C\nset latency virginia<->london 40ms\nset latency virginia<->frankfurt 47ms\nset latency london<->frankfurt 8ms\nset election-timeout 1s..2s\nleader A',
+    'Three servers on a map, with the round trips between their cities',
+  ],
   'cluster voters': [
     'servers A B C D\nvoters 3\nleader A',
     'An outline around three voters, and a spare server outside it',

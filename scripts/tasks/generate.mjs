@@ -29,7 +29,7 @@ export async function generate(flags = process.argv.slice(3)) {
   requireRust();
   await installAndCompile(DRAFT);
   // Each step reads what the steps before it have written.
-  await inNode('program-scripts');
+  await inNode('program-scripts', 'test/coasts');
   await inRust('the_committed_words', 'the_committed_types', 'the_committed_diagrams');
   await inNode('picture-table', '--testNamePattern=the keywords'); // its other tests would see the old keywords
   await inNode('scene-reference', 'textmate-grammar', 'diagrams/snapshots');

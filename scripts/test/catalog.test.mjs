@@ -40,7 +40,10 @@ test.each([
   ['# log', ':2: line 1 already lists topics/log.md'],
   ['puzzle sudoku', ':2: puzzles/sudoku.md does not exist. Write it, or correct this line.'],
   ['section paxos', 'has no heading with the anchor "paxos"'],
-  ['question terms', ':2: expected "# TOPIC", or below it "KIND NAME" with one of the kinds section, lesson'],
+  [
+    'question terms',
+    ':2: expected "# TOPIC", or below it "KIND NAME" with one of the kinds section, figure, lesson',
+  ],
   ['lesson 12-leases unlisted', 'can end with "unlisted"'],
 ])('%j is refused', (lines, message) => {
   expect(() => readTable(`# log\n${lines}\n`)).toThrow(message);
@@ -55,6 +58,7 @@ test.each(topics)('$slug has two sentences with a citation, and one caption that
 
 const URLS = {
   section: (name) => [`start/#${name}`],
+  figure: (name) => [`figures/#${name}`],
   lesson: (name) => [`?lesson=${name}`],
   puzzle: (name) => [`?puzzle=${name}`],
   answer: (name) => [`questions/${name}.html`],
@@ -69,7 +73,7 @@ test('a topic’s page links to all of its listed content, and folds nothing', (
   for (const topic of topics) {
     const html = topicHtml(topic, topics, shelves, undefined, english);
     const wanted = topic.rows.filter((row) => row.isListed).flatMap(({ kind, name }) => URLS[kind](name));
-    expect(html.match(/(?<=<a href="\.\.\/)[^"]+/g).sort()).toEqual(wanted.sort());
+    expect(html.match(/(?<=<a href="\.\.\/)(?!\?editor)[^"]+/g).sort()).toEqual(wanted.sort());
     expect(html).not.toMatch(/<details|<script/);
   }
 });

@@ -381,13 +381,15 @@ export class Effects {
         return true;
       case 'clusterStarted':
         run.open(
-          editScenario(loadedText(DEFAULT_SCENARIO) ?? '', {
-            title: '',
-            servers: action.servers,
-            settings: settingsOf(rulesOf(run.session?.scenario() ?? NO_SCENARIO)),
-            script: [],
-            expects: [],
-          }),
+          'text' in action
+            ? editScenario(action.text, {})
+            : editScenario(loadedText(DEFAULT_SCENARIO) ?? '', {
+                title: '',
+                servers: action.servers,
+                settings: settingsOf(rulesOf(run.session?.scenario() ?? NO_SCENARIO)),
+                script: [],
+                expects: [],
+              }),
         );
         return true;
       case 'caseChosen':

@@ -19,6 +19,7 @@ slots.guide = LESSON_GUIDE;
 slots.task = ({ puzzle }: AppState) => puzzle;
 slots.trials = READ_TRIALS;
 slots.hasOwnDialog = ({ sharing }: AppState) => Boolean(sharing);
+slots.regions = () => viewSlots.regions.request() ?? undefined;
 slots.exits.share = forStage<AppAction>({ type: 'shareRequested' });
 slots.exits.askLogs = forStage(ASK_THE_LOGS);
 slots.exits.backToQuestion = (state: AppState) => forStage(backToQuestion(state));
@@ -30,6 +31,7 @@ viewSlots.pictures = styled(() => import('../features/figures/pictures/on-stage.
 viewSlots.textEditor = new Lazy(() => import('./text-editor/editor.ts'));
 viewSlots.search = new Lazy(() => import('./find.ts'));
 viewSlots.task = PUZZLE_VIEWS;
+viewSlots.regions = styled(() => import('../features/regions/views.ts'));
 viewSlots.trials = READ_VIEWS;
 viewSlots.aboveStage = sharedAnswer;
 viewSlots.nextChapter = ({ eveningPlace }: AppState) => eveningPlace;

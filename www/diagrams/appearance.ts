@@ -15,6 +15,7 @@ import type { Frame, ServerFrame, WordedOperation } from '../generated/engine.ts
 import { type Caption, withAside } from '../run/explain/caption.ts';
 import { isRead, operationLabel, writtenValue } from '../run/explain/operation.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
+import type { ServerLayout } from './cluster/server-room.ts';
 import type { Zone } from './cluster/zones.ts';
 import type { Box, Size } from './geometry.ts';
 import type { Link, Round } from './past.ts';
@@ -55,6 +56,13 @@ export interface ClusterLayer {
   readonly drawsLinks?: boolean;
   /** Replaces the usual division into zones. */
   readonly zones?: (frame: Frame) => Zone[];
+  /** Lays out the whole cluster in its own way. A figure has its own sizes of servers, the largest first. */
+  layOut?(
+    frame: Frame,
+    size: Size,
+    ui: ClusterUi,
+    looksFor?: (zones: readonly Zone[]) => ServerLayout[],
+  ): ClusterLayout;
   /** The least distance from the highest server of a ring to the lowest. */
   ringHeight?(servers: number): number;
   /** Whether it draws messages as arrows. Over a row of servers, they need higher arches than messages do. */
@@ -115,6 +123,7 @@ export interface ClusterUi extends Styled {
   readonly isOnStage: boolean;
   readonly isEnlarged?: boolean;
   readonly isStill?: boolean;
+  readonly isSteady?: boolean;
   readonly annotations?: NotedLinks | undefined;
 }
 

@@ -85,3 +85,14 @@ export interface RoleChange {
   readonly reason: RoleChangeReason;
   readonly seq: number;
 }
+
+/** A follower's answer to the question whether it has the leader's entry at this index. */
+export interface LogCheck {
+  readonly leader: string;
+  readonly follower: string;
+  readonly term: number;
+  readonly index: number;
+  readonly isMatch: boolean;
+  /** The event that sends the answer. */
+  readonly seq: number;
+}

@@ -75,6 +75,8 @@ export interface Ui {
   readonly partitionChoice: readonly Name[] | null;
   /** The servers and clients that the reader separates from the others. A menu says what can be done with them. */
   readonly site: readonly Name[] | null;
+  /** Places and draws the regions of a stage's cluster. A figure has the layer `map` instead. */
+  readonly regions?: ClusterLayer | undefined;
   /** The servers among which an open menu lets the reader choose. */
   readonly pickable?: readonly Name[] | undefined;
   readonly gesture: Gesture | null;

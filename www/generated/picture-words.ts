@@ -1,7 +1,7 @@
 // Generated from www/features/figures/pictures/table.ts by scripts/test/picture-table.test.mjs. Do not edit.
 
 export const PICTURE_WORDS = {
-  "cluster": {"layers":["leases","values","regions","voters","quorums","links","disks","arrows"],"time":"moment","isClickable":true},
+  "cluster": {"layers":["leases","values","regions","map","voters","quorums","links","disks","arrows"],"time":"moment","isClickable":true},
   "logs": {"layers":["indexes","values","state","disks","shelves","repair"],"time":"moment"},
   "terms": {"layers":["indexes","disks","repair"],"time":"moment"},
   "roles": {"layers":[],"time":"moment","hasFinePrint":true,"isClickable":true},

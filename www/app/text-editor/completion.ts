@@ -10,6 +10,7 @@ import {
 } from '@codemirror/autocomplete';
 import type { EditorState, Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip, keymap, showPanel, tooltips } from '@codemirror/view';
+import { cityCompletions } from './city-completion.ts';
 import { outlineOfDoc } from './doc-outline.ts';
 import { fieldCompletions, fieldHelp, isFieldLine } from './field-lines.ts';
 import { completionsAt, helpAt, nextWords, type ScenarioContext, type WordHelp } from './grammar.ts';
@@ -69,7 +70,7 @@ const helpIn = ({ doc }: EditorState, pos: number): WordHelp | null =>
 /** Completion and help: a tooltip explains the word under the pointer, and a panel below the text the word at the cursor. */
 export const completion = (context: () => ScenarioContext): Extension => [
   autocompletion({
-    override: [completionSource(context), fieldCompletionSource(context)],
+    override: [completionSource(context), fieldCompletionSource(context), cityCompletions],
     icons: false,
     activateOnCompletion: ({ apply }) => typeof apply === 'string' && apply.endsWith(' '),
   }),

@@ -86,6 +86,11 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   'joint-consensus': 'joint consensus, replace a server, C_old, C_new, ConfChangeV2, Cold, Cnew',
   'lost-majority':
     'quorum loss, majority crashes, disaster recovery, force-new-cluster, most servers crash, three of five servers crash, too many crashes',
+  'three-zones': 'availability zones, multi-AZ, AZ outage, data centre, datacenter',
+  'two-data-centres': 'multi-region, datacenter, data center, two sites, stretched cluster, site outage',
+  'tie-breaker': 'multi-region, datacenter, data center, third site, arbiter, 2+2+1',
+  'one-continent': 'multi-region, data centre, leader placement, cross-region',
+  'around-the-world': 'multi-region, data centre, geo-replication, WAN, global cluster, map, cities',
   'two-phase-commit-blocks': 'coordinator crashes, blocking',
 
   'broken/one-vote': 'votedFor, split brain',

@@ -1,6 +1,7 @@
 // Builds the appearance of a figure's pictures from the fields of its scene.
 
 import type { Appearance } from '../appearance.ts';
+import { REGIONS } from '../regions/load.ts';
 import { LONG_LINKS, STEP_ARROWS } from './arrows.ts';
 import { cachedLayouts } from './cluster-layout.ts';
 import { hiding } from './hiding.ts';
@@ -38,7 +39,7 @@ const MOST_CACHED = 64;
 /** Equal fields give the same object, so that the diagrams can tell when to draw again. */
 export function appearanceOf(fields: AppearanceFields): Appearance {
   const lacksLayers = EXTRA_LAYERS.value === null && needsExtraLayers(fields.show ?? []);
-  const key = JSON.stringify([fields, lacksLayers]);
+  const key = JSON.stringify([fields, lacksLayers, REGIONS.value === null]);
   const appearance = cache.get(key) ?? build(fields);
   if (cache.size >= MOST_CACHED) cache.clear();
   cache.set(key, appearance);

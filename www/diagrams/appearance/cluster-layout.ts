@@ -11,7 +11,7 @@ import {
   LOWEST_WITH_CAPTION,
 } from '../cluster/layout.ts';
 import { noteCount } from '../cluster/server-labels.ts';
-import { cellOf } from '../cluster/server-room.ts';
+import { cellOf, type ServerLayout } from '../cluster/server-room.ts';
 import { type Zone, zonesOf } from '../cluster/zones.ts';
 import { clamp } from '../geometry.ts';
 import { summarizeBySide } from '../large-clusters.ts';
@@ -55,9 +55,23 @@ function byFirstServer(groups: readonly string[][], { servers }: Frame): string[
   return [...groups].sort((a, b) => first(a) - first(b));
 }
 
+/** Clients that a story has not introduced yet keep their room. */
+const shownClients = ({ clients }: Frame, { appearance }: Styled): Frame['clients'] =>
+  appearance?.hidden.includes('clients') ? [] : clients;
+
+const layerWithLayout = ({ appearance }: Styled) => appearance?.layers.find(({ layOut }) => layOut);
+
+const looksOnMap = (zones: readonly Zone[], ui: ClusterUi): ServerLayout[] => [
+  ...RADII.crowded.map((r) => serverLook(r, 1, zones, ui)),
+  ...BARE_RADII.map((r) => serverLook(r, 0, zones, ui)),
+];
+
+/** A map is not too flat on a phone, and has more room for more members. */
+const mapHeight = ({ servers }: Frame, width: number): number =>
+  servers.length > 5 || width < 400 ? 330 : 280;
+
 function zonesFor(whole: Frame, ui: ClusterUi): readonly Zone[] {
-  // Clients that a story has not introduced yet keep their room.
-  const clients = ui.appearance?.hidden.includes('clients') ? [] : whole.clients;
+  const clients = shownClients(whole, ui);
   const keepsOrder = ui.spotlight?.keepsOrder && needsRows(ui);
   const groups =
     whole.groups && (keepsOrder ? byFirstServer(whole.groups, whole) : leftToRight(whole.groups));
@@ -82,6 +96,13 @@ export function cachedLayouts(): (frame: Frame, size: Size, ui: ClusterUi) => Cl
       width: Math.max(1, Math.round(given.width / zoom)),
       height: Math.max(1, Math.round(given.height / zoom)),
     };
+    const own = layerWithLayout(ui)?.layOut?.(
+      { ...frame, clients: shownClients(frame, ui) },
+      size,
+      ui,
+      (placed) => looksOnMap(placed, ui),
+    );
+    if (own) return own;
     const hasCaption = !ui.isOnStage && !isHidden(ui, 'legend') && size.height >= LOWEST_WITH_CAPTION;
     const { groups } = frame;
     const arrangement = arrangementOf(zones);
@@ -133,6 +154,7 @@ export function clusterHeight(frame: Frame, ui: Ui, partitions: readonly Frame['
 function findHeight(frame: Frame, ui: Ui, partitions: readonly Frame['groups'][]): number {
   const zoom = zoomAt(ui.size.cluster.width, ui);
   const width = Math.max(1, Math.round(ui.size.cluster.width / zoom));
+  if (layerWithLayout(ui)) return Math.ceil(mapHeight(frame, width) * zoom);
   let height = 0;
   for (const groups of [null, ...partitions]) {
     const zones = zonesFor(summarizeBySide({ ...frame, groups }, ui), ui);

@@ -3,6 +3,7 @@
 import { Lazy } from '../../base/engine/lazy.ts';
 import type { Frame, Scenario } from '../../generated/engine.ts';
 import type { ClusterLayer } from '../appearance.ts';
+import { REGIONS } from '../regions/load.ts';
 import type { LayerDefinition } from '../show.ts';
 import type { Spotlight } from '../spotlight.ts';
 import { ARROWS } from './arrows.ts';
@@ -15,6 +16,7 @@ export const EXTRA_LAYERS = new Lazy(() => import('./extra-layers.ts'));
 type Effect =
   | { readonly drawing: ClusterLayer }
   | { extraDrawing(code: typeof ExtraLayers, regions: readonly TitledRegion[]): ClusterLayer | null }
+  | { readonly isMap: true }
   | { spotlight(frame: Frame, scenario: Scenario): Spotlight };
 
 export const CLUSTER_LAYERS: Readonly<Record<string, LayerDefinition & Effect>> = {
@@ -33,6 +35,12 @@ export const CLUSTER_LAYERS: Readonly<Record<string, LayerDefinition & Effect>> 
     about:
       'A named box for each `region` in the scenario. A dashed line marks a partition, and each box counts the voters on its side.',
     extraDrawing: ({ regionsLayer }, regions) => (regions.length > 0 ? regionsLayer(regions) : null),
+  },
+  map: {
+    label: 'Map',
+    about:
+      'Each `region` as a card, with the round trips between them. Known cities stand on a map if there is room, and other regions from left to right.',
+    isMap: true,
   },
   voters: {
     label: 'Voters',
@@ -79,6 +87,7 @@ export function layerDrawings(words: readonly string[], regions: readonly Titled
     const extra =
       'extraDrawing' in layer && EXTRA_LAYERS.value && layer.extraDrawing(EXTRA_LAYERS.value, regions);
     if (extra) drawings.push(extra);
+    if ('isMap' in layer && REGIONS.value && regions.length > 0) drawings.push(REGIONS.value.REGIONS_LAYER);
   }
   return drawings;
 }

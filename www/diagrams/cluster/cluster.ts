@@ -41,6 +41,7 @@ import { zonesOf } from './zones.ts';
 
 /** Where the diagram has the servers and clients of this frame. */
 export const layoutOf = (whole: Frame, ui: Ui): ClusterLayout =>
+  ui.regions?.layOut?.(whole, ui.size.cluster, ui) ??
   ui.annotations?.layOutCluster(whole, ui) ??
   ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ??
   layOutCluster(
@@ -88,6 +89,7 @@ export const clusterDiagram = (
     ui.selection,
     ui.partitionChoice,
     ui.site,
+    ui.regions,
     ui.pickable,
     ui.gesture,
     ui.highlight,

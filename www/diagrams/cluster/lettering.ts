@@ -40,7 +40,12 @@ export function letteringOf(scene: Scene): Lettering {
     ...[healBox(frame, layout, ui) ?? []].flat(),
   ];
   const layers: PlacedLayer[] = [];
-  for (const layer of [ui.annotations ?? [], ui.appearance?.layers ?? [], ui.stop?.layer ?? []].flat()) {
+  for (const layer of [
+    ui.regions ?? [],
+    ui.annotations ?? [],
+    ui.appearance?.layers ?? [],
+    ui.stop?.layer ?? [],
+  ].flat()) {
     const placed = layer.place(
       scene,
       boxes,
@@ -50,7 +55,7 @@ export function letteringOf(scene: Scene): Lettering {
     boxes.push(...placed.boxes);
   }
   // The notes choose their places first, but are drawn last, so that no group's tint lies over them.
-  if (ui.annotations) layers.push(...layers.splice(0, 1));
+  if (ui.annotations) layers.push(...layers.splice(ui.regions ? 1 : 0, 1));
   return { labels, lands, layers, boxes };
 }
 

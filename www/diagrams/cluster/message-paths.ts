@@ -1,6 +1,16 @@
 // Computes the paths of messages through the cluster diagram. A message to another island ends at the shore of its own.
 
-import { edgePoint, exitPoint, type Path, type Point, pathAround, shorten } from '../geometry.ts';
+import {
+  type Box,
+  edgePoint,
+  exitPoint,
+  interpolate,
+  isInBox,
+  type Path,
+  type Point,
+  pathAround,
+  shorten,
+} from '../geometry.ts';
 import type { Name } from '../types.ts';
 import { areApart, type ClusterLayout, centreOf, groundOf } from './layout.ts';
 
@@ -38,7 +48,7 @@ function findPath(layout: ClusterLayout, from: Name, to: Name): MessagePath {
   const arch = island ? undefined : layout.arch?.(a.at, b.at);
   if (arch) return { ...arch, endsAtShore: false };
   const [start, end] = island
-    ? shorten(a.at, exitPoint(island.box, a.at, b.at), a.distance, 0)
+    ? shorten(a.at, shoreOf(island.box, a.at, b.at), a.distance, 0)
     : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
   const others = layout.servers.filter((_, i) => ![from, to].includes(layout.names[i] as Name));
   return {
@@ -46,6 +56,10 @@ function findPath(layout: ClusterLayout, from: Name, to: Name): MessagePath {
     endsAtShore: island !== undefined,
   };
 }
+
+/** A partition can also run through a region. */
+const shoreOf = (box: Box, from: Point, to: Point): Point =>
+  isInBox(to, box) ? interpolate(from, to, 0.5) : exitPoint(box, from, to);
 
 /** The point at which links to a server or client end, seen from another one, and the distance to keep from it. */
 function linkEnd(layout: ClusterLayout, name: Name, other: Name): { at: Point; distance: number } {

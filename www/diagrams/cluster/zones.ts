@@ -6,9 +6,9 @@ import { sitesOf } from './sites.ts';
 export interface Zone {
   /**
    * `whole`: the cluster without a partition. `island`: a side of a partition. `site`: servers that are far from the others. `between`:
-   * those who belong to no island or site, and reach all of them.
+   * those who belong to no island or site, and reach all of them. `region`: a card of regions/layout.ts, which stays in place during a partition.
    */
-  readonly kind: 'whole' | 'island' | 'site' | 'between';
+  readonly kind: 'whole' | 'island' | 'site' | 'between' | 'region';
   /** The name of the region, if the zone is one or a part of one. */
   readonly title?: string;
   /** The region's name in the scenario. An author can give it another title. */

@@ -3,8 +3,8 @@
 import { nothing, svg } from 'lit-html';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import { round } from '../geometry.ts';
+import type { LogCheck } from '../past.ts';
 import { classes } from '../selectable.ts';
-import type { LogCheck } from '../trace-queries/log-checks.ts';
 import { cellAt, columnCentre, isInView, label, sizedFor, translate } from './grid.ts';
 import type { LogsLook } from './stage-logs.ts';
 

@@ -3,18 +3,8 @@
 import type { SessionView } from '../../base/engine/engine.ts';
 import type { Body, Frame, Message, ServerFrame, TraceEvent } from '../../generated/engine.ts';
 import { serverName } from '../../run/explain/format.ts';
+import type { LogCheck } from '../past.ts';
 import { MAX_EVENTS } from './excerpt.ts';
-
-/** A follower's answer to the question whether it has the leader's entry at this index. */
-export interface LogCheck {
-  readonly leader: string;
-  readonly follower: string;
-  readonly term: number;
-  readonly index: number;
-  readonly isMatch: boolean;
-  /** The event that sends the answer. */
-  readonly seq: number;
-}
 
 const EVENTS_PER_READ = 1024;
 

@@ -10,6 +10,7 @@ import { websiteOf } from '../../stage/panels/website.ts';
 import type { SceneLink } from '../../stage/scene/url.ts';
 import { languageOf } from '../../stage/state/language.ts';
 import { RULE_POINTER } from '../../stage/state/moment-rule.ts';
+import { namesForFigure } from '../../stage/state/regions.ts';
 import { stagePanelOf } from '../../stage/state/state.ts';
 import { sharedTitle } from '../../stage/state/your-run.ts';
 import { type StoryObstacle, storyOfRun } from '../what-if/run-to-story.ts';
@@ -109,7 +110,6 @@ function suitsStage(chosen: Chosen<CaseOptions>, props: ShareProps, shown: Scene
 function storyOf(props: ShareProps): SharedStory | StoryObstacle {
   const { viewModel, state } = props;
   const { frame, forkable, scenario } = viewModel;
-  const { mode } = state.scene;
   const isTimed = !isMoveByMove(scenario);
   if (isTimed && frame.seq > MAX_EVENTS) return 'tooLong';
   let text = viewModel.text;
@@ -119,7 +119,7 @@ function storyOf(props: ShareProps): SharedStory | StoryObstacle {
     if (isRefusal(thrown)) return 'tooLong';
     throw thrown;
   }
-  const names = state.scene.names ?? (mode.type === 'play' ? mode.clientNames : null);
+  const names = namesForFigure(state, viewModel);
   const title = sharedTitle(viewModel, state);
   const language = languageOf(state);
   const isInTimedPart = frame.atUs < (scenario.fork?.atUs ?? Infinity);

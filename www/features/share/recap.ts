@@ -18,6 +18,7 @@ export interface RecapRequest {
   /** The pictures besides the cluster and the logs. */
   readonly parts: readonly Picture[];
   readonly isPlayable: boolean;
+  readonly names: Scene['names'];
 }
 
 /** The stage runs on past the scenario's end, but a figure cannot. */
@@ -36,7 +37,7 @@ export async function recapLink(request: RecapRequest, stage: Scene): Promise<Sc
   const { settledUs } = await finishInSlices(surveyInSlices(text, atUs));
   const fromUs = Math.min(atUs, Math.max(storyUs, startUsOf(scenario)));
   const toUs = Math.max(atUs, settledUs);
-  const usual: Picture[] = ['cluster', 'logs'];
+  const usual: Picture[] = scenario.regions.length > 1 ? ['cluster', 'map', 'logs'] : ['cluster', 'logs'];
   const scene: StatedScene = {
     ...opening,
     mode: { type: 'figure', read: {} },
@@ -48,7 +49,7 @@ export async function recapLink(request: RecapRequest, stage: Scene): Promise<Sc
     ...(parts.includes('moves') && { narration: 'none' }),
     pictures: (stage.pictures ?? usual).concat(parts),
     clip: fromUs < toUs ? { fromUs, toUs } : null,
-    names: stage.names ?? (stage.mode.type === 'play' ? stage.mode.clientNames : null),
+    names: request.names,
     atUs,
     history: { seq },
   };

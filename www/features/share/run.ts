@@ -19,6 +19,7 @@ import { hasRoomForFlow, hasMoves as offersMoves } from '../../stage/state/colum
 import { isFlowOpen, offersAnalysis, offersFlow, showsAnalysis } from '../../stage/state/flow.ts';
 import { languageOf } from '../../stage/state/language.ts';
 import { VIEW_NAMES } from '../../stage/state/layout.ts';
+import { namesForFigure } from '../../stage/state/regions.ts';
 import { hidesAnswers } from '../../stage/state/slots.ts';
 import { stagePanelOf } from '../../stage/state/state.ts';
 import { sharedText, sharedTitle } from '../../stage/state/your-run.ts';
@@ -158,7 +159,15 @@ function recapRequest(
   const { viewModel } = props;
   // The reader's buttons and their narration need the built-in Raft, as the moves do.
   const isPlayable = options.tab === 'embed' && offersMoves(viewModel.scenario);
-  const request = { text, opening: scene, storyUs: storyUsOf(props), parts: partsOf(options), isPlayable };
+  const names = namesForFigure(props.state, viewModel);
+  const request = {
+    text,
+    opening: scene,
+    storyUs: storyUsOf(props),
+    parts: partsOf(options),
+    isPlayable,
+    names,
+  };
   const { pointedUs } = options;
   if (!isPlayable || options.start !== 'moment' || pointedUs === undefined) return request;
   const history = { ...scene.history, seq: null };

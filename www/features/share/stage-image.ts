@@ -4,6 +4,7 @@ import { hasWindow, type Picture } from '../../diagrams/show.ts';
 import { roundAt, timeOfRound } from '../../stage/panels/flow/cards.ts';
 import { figureTextOf } from '../../stage/scene/figure-link.ts';
 import { type StatedScene, writeScene } from '../../stage/scene/scene.ts';
+import { namesForFigure } from '../../stage/state/regions.ts';
 import { slots } from '../../stage/state/slots.ts';
 import { stagePanelOf } from '../../stage/state/state.ts';
 import { type FigureRequest, figureFile, momentSvg } from '../figures/export/figure-files.ts';
@@ -27,7 +28,8 @@ function picturesOnStage({ state, viewModel }: ShareProps): readonly Picture[] {
   );
   if (chosen?.length) return chosen;
   const hasValues = viewModel.frame.clients.some(({ last }) => last);
-  return hasValues ? ['cluster', 'values', 'logs'] : ['cluster', 'logs'];
+  const cluster: Picture[] = viewModel.ui.regions ? ['cluster', 'map'] : ['cluster'];
+  return hasValues ? [...cluster, 'values', 'logs'] : [...cluster, 'logs'];
 }
 
 /** The fields that draw the open sequence diagram of a round or an operation. */
@@ -85,13 +87,13 @@ export async function stageImage(
 ): Promise<string> {
   const { state, viewModel } = props;
   const pictures = picturesOnStage(props).concat(parts);
-  const { mode, atUs, names, logFrom, window } = state.scene;
+  const { mode, atUs, logFrom, window } = state.scene;
   const scene: StatedScene = {
     mode: { type: 'figure', read: 'read' in mode ? mode.read : {} },
     pictures,
     clip: pictures.some(hasWindow) ? window : null,
     ...(parts.includes('moves') && { isRecap: true, clip: { fromUs: 0, toUs: Math.max(1, atUs) } }),
-    names: names ?? (mode.type === 'play' ? mode.clientNames : null),
+    names: namesForFigure(state, viewModel),
     atUs,
     logFrom,
     ...answer,

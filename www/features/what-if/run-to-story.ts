@@ -64,7 +64,7 @@ interface Telling {
 /** A panel that followed the sender's within this time would look the same. */
 const SAME_PICTURE_US = 1000;
 
-const WITH_VALUES: readonly Picture[] = ['cluster', 'logs', 'values'];
+const USUAL_PICTURES: readonly Picture[] = ['cluster', 'logs'];
 
 /** The story has all moves, wherever the playhead is. Frees `session`, which has the run. */
 export function storyOfRun(
@@ -117,12 +117,14 @@ function storyText(telling: Telling): { text: string; stopsUs: number[]; panel: 
   const stopsUs = [...past.stopsUs, ...endsUs.filter((_, i) => endsPanel[i])];
   const panel = Math.min(stopsUs.filter((atUs) => atUs < shown.atUs).length + 1, stopsUs.length);
   const { sentence, ruleEvent = null } = shown;
+  const extras: Picture[] = scenario.regions.length > 1 ? ['map'] : [];
+  if (skipsRetry(session, stopsUs)) extras.push('values');
   const scene = {
     ...look,
     story: true,
     whatIfAfter,
     ...(fork.isTimed && sentence && { deciding: panel, isPointed: true, ruleEvent }),
-    ...(skipsRetry(session, stopsUs) && { pictures: WITH_VALUES }),
+    ...(extras.length > 0 && { pictures: [...USUAL_PICTURES, ...extras] }),
   };
   return { text: asFigureText(editScenario(text, { title }), writeScene(scene)), stopsUs, panel };
 }

@@ -7,7 +7,7 @@ import { NO_CAPTION, narrated } from './caption.ts';
 import { type Claim, hasRole, mentions, type Statement } from './claims.ts';
 import { verb } from './format.ts';
 import { operationLabel } from './operation.ts';
-import { named, phraseOf, termOf } from './phrases.ts';
+import { listOf, named, phraseOf, termOf } from './phrases.ts';
 import { hasMajority, isMajority, leaderOf, leadersOf, majorities, reachedBy, reachOf } from './quorum.ts';
 import { narratedSummary } from './summary.ts';
 import { badTiming } from './timing.ts';
@@ -49,6 +49,17 @@ const areDown = ({ servers }: Frame): Claim => ({
   names: idsOf(servers.filter(({ up }) => !up)),
   is: 'down',
 });
+
+/** Begins a clause with the regions whose servers are all down. */
+function withLostRegions({ regions = [], servers }: Frame, clause: Phrase): Phrase {
+  const lost = regions.filter(({ members }) => {
+    const own = servers.filter(({ id }) => members.includes(id));
+    return own.length > 0 && own.every(({ up }) => !up);
+  });
+  return lost.length > 0
+    ? phraseOf('with # down, #', listOf(lost.map(({ name }) => named(name))), clause)
+    : clause;
+}
 
 /** A leader has a client's write, and too few servers for it. */
 function stuckWrite(frame: Frame): Statement | null {
@@ -93,9 +104,12 @@ function noMajority(frame: Frame): Statement | null {
           ? 'no side of the split has a majority of running servers'
           : 'no server reaches a majority',
       )
-    : phraseOf(
-        verb(voters, 'only # is up: not a majority', 'only # are up: not a majority'),
-        shareOf(sets, 'servers'),
+    : withLostRegions(
+        frame,
+        phraseOf(
+          verb(voters, 'only # is up: not a majority', 'only # are up: not a majority'),
+          shareOf(sets, 'servers'),
+        ),
       );
   const aside =
     leaders.length > 0
@@ -156,7 +170,7 @@ function led(frame: Frame, isSettled: boolean): Statement {
   const reached = reachedBy(frame, leader.id);
   const sets = majorities(leader.configuration, reached);
   const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
-  const aside = phraseOf('# are still a majority', shareOf(sets, 'servers'));
+  const aside = withLostRegions(frame, phraseOf('# are still a majority', shareOf(sets, 'servers')));
   return {
     ...narrated(clause, !isAll && isMajority(sets) ? aside : null),
     repeatsAnalysis: true,

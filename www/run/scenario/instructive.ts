@@ -6,6 +6,7 @@ import { currentConfiguration, leaderOf } from '../explain/quorum.ts';
 import { suggestWrite } from '../explain/suggested-operations.ts';
 import { ask, partition } from './commands.ts';
 import { leftToRight } from './partition.ts';
+import { cutOff, grow, regionOf } from './regions.ts';
 
 type Names = readonly string[];
 
@@ -26,9 +27,11 @@ export function mainServer(
   );
 }
 
-/** Puts the main server into the largest minority, and a client on each side. A single server is split from its clients. */
+/** Puts the main server into the largest minority, and a client on each side. A single server is split from its clients. With regions, it cuts off the main server's. */
 export function splitCommand(frame: Frame): readonly Command[] {
   const { servers, clients } = frame;
+  const region = regionOf(mainServer(frame)?.id, frame);
+  if (region && servers.some(({ id }) => !region.members.includes(id))) return [cutOff(region, frame)];
   const count = Math.max(clients.length, Math.min(servers.length, 2));
   const [first = '', ...others] = Array.from({ length: count }, (_, i) => `C${i + 1}`);
   const { voters } = currentConfiguration(frame);
@@ -48,7 +51,7 @@ export function splitCommand(frame: Frame): readonly Command[] {
             [...side(false), ...others],
           ]),
         );
-  return count > clients.length ? [{ type: 'clients', count }, split] : [split];
+  return count > clients.length ? [grow('clients', count, frame), split] : [split];
 }
 
 /**
@@ -63,12 +66,13 @@ export function clientsOn(
   const isIdle = ({ current }: ClientFrame) => current === null;
   const [idle, all] = [idsOf(frame.clients.filter(isIdle)), idsOf(frame.clients)];
   let count = all.length;
+  const added: Command[] = [];
   const clients = sides.map((side) => {
     const group = groups[side];
     const there = [...idle, ...all].find((id) => group?.includes(id) ?? true);
     if (there) return there;
     const between = idle.find((id) => !groups.flat().includes(id));
-    if (!between && count < MOST_CLIENTS) count += 1;
+    if (!between && count < MOST_CLIENTS) added.push(grow('clients', ++count, frame, group?.[0]));
     const client = between ?? `C${count}`;
     for (const other of groups) if (other.includes(client)) other.splice(other.indexOf(client), 1);
     group?.push(client);
@@ -76,7 +80,7 @@ export function clientsOn(
   });
   const isMoved = String(groups) !== String(frame.groups ?? []) || count > all.length;
   const setup: Command[] = [
-    ...(count > all.length ? [{ type: 'clients', count } as const] : []),
+    ...(frame.regions ? added : added.slice(-1)),
     ...(isMoved && groups.length > 0 ? [partition(...groups.filter((group) => group.length > 0))] : []),
   ];
   return { clients, setup };

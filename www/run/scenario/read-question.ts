@@ -1,12 +1,13 @@
 // Chooses who asks whom for what when the ways to read are compared, and writes the commands that ask.
 
-import { settingValue } from '../../base/engine/settings.ts';
+import { exceptions, settingValue } from '../../base/engine/settings.ts';
 import { t } from '../../base/translations/t.ts';
 import type { Command, Frame } from '../../generated/engine.ts';
 import { leaderOf } from '../explain/quorum.ts';
 import type { ReadQuestion } from '../explain/read-reasons.ts';
 import type { Way } from '../explain/ways-to-read.ts';
 import { ask, partition, set } from './commands.ts';
+import { grow } from './regions.ts';
 
 const MOST_CLIENTS = 9;
 
@@ -57,8 +58,10 @@ export function questionAt(frame: Frame, wish: Partial<ReadQuestion>): ReadQuest
 }
 
 /** The time in which a leader sends a heartbeat and gets the replies, rounded up to milliseconds. */
-export function roundUs({ settings }: Frame): number {
-  const us = settingValue(settings, 'heartbeat') + 2 * settingValue(settings, 'latency').maxUs;
+export function roundUs({ settings, regions }: Frame): number {
+  const latencies = [settingValue(settings, 'latency')];
+  if (regions) latencies.push(...exceptions(settings, 'latency').map(({ value }) => value));
+  const us = settingValue(settings, 'heartbeat') + 2 * Math.max(...latencies.map(({ maxUs }) => maxUs));
   return Math.ceil(us / 1000) * 1000;
 }
 
@@ -82,7 +85,7 @@ export function readCommands(frame: Frame, question: ReadQuestion, way: Way): re
 export function clientSetup(frame: Frame, { client, server }: ReadQuestion): Command[] {
   if (exists(frame, client)) return [];
   const { groups, clients } = frame;
-  const add: Command = { type: 'clients', count: clients.length + 1 };
+  const add = grow('clients', clients.length + 1, frame, server);
   if (!groups?.some((group) => group.includes(server))) return [add];
   return [add, partition(...groups.map((group) => (group.includes(server) ? [...group, client] : group)))];
 }

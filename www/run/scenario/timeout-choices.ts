@@ -29,19 +29,22 @@ const timeoutOf = ({ timeout }: TimeoutChoice): Setting => ({ name: 'election-ti
 const HEARTBEAT: Setting = { name: 'heartbeat', value: DEFAULTS.heartbeat };
 const LATENCY: Setting = { name: 'latency', value: DEFAULTS.latency };
 
+/** Regions keep their latencies, so the panel has no slider for them. */
+const otherSliders = ({ regions }: Frame): Setting[] => (regions ? [HEARTBEAT] : [HEARTBEAT, LATENCY]);
+
 /** Whether all servers and links have these settings. */
 const haveAll = (now: Settings, settings: Settings): boolean =>
   hasAll(now, settings) &&
   settings.every(({ name, value }) => exceptions(now, name).every((own) => isSameValue(own.value, value)));
 
 /** Whether every slider of the panel stands where a choice puts it. */
-export const isChosen = (choice: TimeoutChoice, { settings }: Frame): boolean =>
-  haveAll(settings, [timeoutOf(choice), HEARTBEAT, LATENCY]);
+export const isChosen = (choice: TimeoutChoice, frame: Frame): boolean =>
+  haveAll(frame.settings, [timeoutOf(choice), ...otherSliders(frame)]);
 
 /** The commands of a choice at this moment. It replaces all settings of a real system, because PreVote would hide its effect. */
 export function choiceCommands(choice: TimeoutChoice, run: PresetContext): readonly Command[] {
   const { frame } = run;
-  const differing = [HEARTBEAT, LATENCY].filter((setting) => !haveAll(frame.settings, [setting]));
+  const differing = otherSliders(frame).filter((setting) => !haveAll(frame.settings, [setting]));
   const settings = [timeoutOf(choice), ...differing];
   const stop = stopWriter(run);
   // After a slider has moved, only its client is left to tell that a system was chosen.

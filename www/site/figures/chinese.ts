@@ -110,9 +110,9 @@ export const FIGURE_LABELS: Readonly<Record<string, string>> = {
     '投票者会拒绝日志落后的 Candidate，所以已提交的条目不会丢失。',
   'S1 committed x=1 and crashed. S3 missed it, and asks for votes first.':
     'S1 提交 x=1 后宕机。S3 没有收到它，却最先请求投票。',
-  'With the check': '有检查',
+  'With the voting rule': '有选举限制',
   'S2 refuses S3, which lacks x=1, and wins instead.': 'S2 拒绝投票，随后自己当选，x=1 得以保留。',
-  'Without it': '没有检查',
+  'Without it': '没有限制',
   'S3 wins, and overwrites the committed x=1.': 'S3 当选，覆盖了已提交的 x=1。',
 
   // Clients and reads
@@ -217,4 +217,14 @@ export const FIGURE_LABELS: Readonly<Record<string, string>> = {
     '两阶段提交会一直阻塞到协调者恢复，Raft 则会选出新的 Leader。',
   'Two-phase commit': '两阶段提交',
   'Restart S1': '重启 S1',
+  'Two data centres': '两个数据中心',
+  'Only one of two sites can have the majority. If it fails, the cluster stops.':
+    '两个机房中只有一个能占多数。它一出故障，集群就停摆。',
+  'Lose Dublin instead': '改为都柏林宕机',
+  'Dublin has two of the five votes, so it cannot elect a leader.': '都柏林只有五票中的两票，选不出 Leader。',
+  'The nearest majority': '最近的多数派',
+  'A write waits for the nearest majority, and not for the furthest server.':
+    '写入只等最近的多数派，不用等最远的节点。',
+  'All are up': '全部在线',
+  'Frankfurt is down': '法兰克福宕机',
 };

@@ -4,6 +4,7 @@ import type { Command, Frame } from '../../generated/engine.ts';
 import { serverName } from '../../run/explain/format.ts';
 import { HEAL, partition } from '../../run/scenario/commands.ts';
 import { inOrder } from '../../run/scenario/partition.ts';
+import { grow } from '../../run/scenario/regions.ts';
 import { isServerId, namesIn, type Rename, renamed } from './names.ts';
 import type { StopReason } from './obstacles.ts';
 import type { MovePosition } from './position.ts';
@@ -118,7 +119,7 @@ class MoveRewriter {
   /** `null` if the move needs a server that does not exist. */
   rewrite(): Command[] | null {
     for (const [i, command] of this.#move.entries()) {
-      if (command.type === 'servers') this.#add({ type: 'servers', count: this.#serverCount });
+      if (command.type === 'servers') this.#add({ ...command, count: this.#serverCount });
       else if (command.type === 'partition') this.#partition(command.groups);
       else if (command.type === 'operation') this.#request(command, hastens(this.#move[i - 1], command));
       else if (command.type === 'cut' && isRepeatedCut(command, this.#move, this.#earlier))
@@ -138,7 +139,7 @@ class MoveRewriter {
         .filter((name) => name.startsWith('C'))
         .map(numberOf),
     );
-    if (count > this.#now.clients.length) this.#add({ type: 'clients', count });
+    if (count > this.#now.clients.length) this.#add(grow('clients', count, this.#now));
 
     const now = this.#now;
     if (command.type === 'clients') {
@@ -146,7 +147,7 @@ class MoveRewriter {
       while (clients.length < command.count)
         clients.push({ id: `C${clients.length + 1}`, current: null, waiting: 0, last: null });
       this.#now = { ...now, clients };
-      this.#result.push({ type: 'clients', count: clients.length });
+      this.#result.push({ ...command, count: clients.length });
       return;
     }
     if (command.type === 'partition')

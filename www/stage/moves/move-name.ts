@@ -6,6 +6,7 @@ import { arrowAt, arrowCount } from '../../diagrams/message-rows.ts';
 import { endsOf } from '../../diagrams/trace-queries/excerpt.ts';
 import type { Name } from '../../diagrams/types.ts';
 import { KINDS, type LaneSpan, type Scenario } from '../../generated/engine.ts';
+import { isServer } from '../../run/explain/format.ts';
 import { headingOf, link, withoutRoles } from './list/heading.ts';
 import { joined, named, phrase } from './list/phrases.ts';
 import { movesOf, type RunMove, startMovesOf } from './run-moves.ts';
@@ -33,7 +34,19 @@ export function nameOfMove(move: RunMove, session: SessionView): Phrase {
     return span?.up && span.role === 'follower' && leader ? phrase('a follower, #', named(id)) : named(id);
   }
   const message = (id: number): Phrase => messageAt(session, beforeUs, id);
-  return headingOf(move, { servers: spans.size, leader, groups: wall?.groups ?? [], withRole, message });
+  const regionOf = (servers: readonly Name[]): string | undefined =>
+    session
+      .scenario()
+      .regions.find(({ members }) => String(members.filter(isServer).sort()) === String(servers.toSorted()))
+      ?.name;
+  return headingOf(move, {
+    servers: spans.size,
+    leader,
+    groups: wall?.groups ?? [],
+    withRole,
+    message,
+    regionOf,
+  });
 }
 
 /** A move that the visitor has not seen names no roles, which would give the elections away. */

@@ -6,10 +6,12 @@ import { Lazy } from '../../base/engine/lazy.ts';
 import type { Match } from '../../base/search/collection.ts';
 import type { Sequence } from '../../diagrams/sequence/types.ts';
 import type { Picture } from '../../diagrams/show.ts';
+import type { RegionFrame } from '../../generated/engine.ts';
 import type { Claim } from '../../run/explain/claims.ts';
 import type { NextMoves } from '../moves/offers/next-moves.ts';
 import type { Action } from '../state/actions.ts';
 import type { Sentence } from '../state/sentence.ts';
+import type { RegionDrawing } from '../state/slots.ts';
 import { slots } from '../state/slots.ts';
 import type { State } from '../state/state.ts';
 import type { PageProps } from './card.ts';
@@ -58,6 +60,15 @@ export interface TrialViews {
   sequence(session: SessionView, state: State): Sequence | undefined;
 }
 
+/** The views of a cluster across regions. */
+export interface RegionViews extends RegionDrawing {
+  /** The form for a layout of one's own. */
+  panel(props: PageProps): TemplateResult;
+  card(props: PageProps, region: RegionFrame): TemplateResult;
+  /** Starts a new cluster in the regions of a built-in scenario. */
+  startReadyMade(props: PageProps, scenario: string): Promise<void>;
+}
+
 export interface SearchResults {
   readonly results: readonly Match[];
   /** The words of the query that no text has. */
@@ -75,12 +86,20 @@ export const viewSlots: {
   /** The gallery's search. */
   search: Lazy<{ find(text: string): SearchResults }>;
   task: Lazy<{ readonly VIEWS: TaskViews }>;
+  regions: Lazy<RegionViews>;
   trials?: TrialViews;
   /** Stands between the title row and the picture. `detail` is the card or panel with which it has to share a small page. */
   aboveStage?(props: PageProps, detail: GridPlan['detail']): unknown;
   /** Where a returning visitor goes on learning. */
   nextChapter?(state: State): { readonly url: string; readonly title: string } | null | undefined;
-} = { dialogs: MISSING, pictures: MISSING, textEditor: MISSING, search: MISSING, task: MISSING };
+} = {
+  dialogs: MISSING,
+  pictures: MISSING,
+  textEditor: MISSING,
+  search: MISSING,
+  task: MISSING,
+  regions: MISSING,
+};
 
 /** `undefined` without a task. Its controller has loaded this code before it reports any progress. */
 export const taskViews = (state: State): TaskViews | undefined =>

@@ -262,15 +262,15 @@ export const FIELDS = {
 
   /** In free play, the default mode */
   play: {
-    /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
-    panel: optional('panel', oneOf(['timeouts', 'reads', 'more'])),
+    /** Opens *Timeouts*, *Compare reads* or *Regions* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
+    panel: optional('panel', oneOf(['timeouts', 'reads', 'more', 'regions'])),
     /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
     read: field('read', READ, {}, { inFragment: 'ask' }),
     /** The column of *Compare reads* whose messages are shown: `follower`, `replaced` or `frozen`. The default is the present moment. */
     readCase: optional('read-case', oneOf(READ_CASES), { inFragment: 'readcase' }),
     /** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
     question: optional('question', TEXT),
-    /** Names for the clients on the stage, such as `C1=Ann`. Unlike `names`, it does not make a figure. */
+    /** Names for the clients and the regions on the stage, such as `C1=Ann, dc1=Zürich`. Unlike `names`, it does not make a figure. */
     clientNames: optional('client-names', NAMES, { inFragment: 'clientnames' }),
   },
 

@@ -156,7 +156,8 @@ function controllersOf(scene: Scene, layout: ScreenLayout, isWholePage: boolean)
   const { mode } = scene;
   if (mode.type === 'figure' && hasPuzzle(scene)) return ['figure', 'figurePuzzle'];
   if (mode.type !== 'play') return [mode.type];
-  const controllers: ControllerName[] = mode.panel === null || mode.panel === 'more' ? [] : [mode.panel];
+  const controllers: ControllerName[] =
+    mode.panel === 'reads' || mode.panel === 'timeouts' ? [mode.panel] : [];
   // An author's names, clip and loop apply in every view.
   if (layout === 'figure' || hasFigureFields(scene)) controllers.push('figure');
   if (layout === 'stage' && isWholePage && singleViewOf({ scene }) === null && hasPuzzle(scene))

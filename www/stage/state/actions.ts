@@ -70,6 +70,7 @@ export type Action =
   | { readonly type: 'commandsWritten'; readonly lines: string }
   /** Starts a fresh cluster of this size. */
   | { readonly type: 'clusterStarted'; readonly servers: number }
+  | { readonly type: 'clusterStarted'; readonly text: string }
   /** Replays the run from `fromUs` without a rule. For the selected entry, the engine finds that time. */
   | { readonly type: 'ruleSkipped'; readonly rule: RuleName; readonly fromUs: number | null }
   | { readonly type: 'flowToggled'; readonly isOpen: boolean }

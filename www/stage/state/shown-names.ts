@@ -18,7 +18,9 @@ const unmistakable = (name: string): string => name.replace(/\b[SC](?=\d)/g, '$&
 export function shownNames(state: State, scenario: Scenario): Pick<Styled, 'names' | 'appearance'> {
   const { mode } = state.scene;
   const given = Object.entries((mode.type === 'play' && mode.clientNames) || {});
-  const clients = given.filter(([id]) => id.startsWith('C'));
+  const clients = given.filter(
+    ([id]) => id.startsWith('C') || scenario.regions.some(({ name }) => name === id),
+  );
   // A puzzle, or an answer of *Ask the logs*, calls the servers what its task or question calls them, however long that is.
   const hasOwnWords = (mode.type === 'play' && mode.question !== null) || isPuzzle(state);
   const servers = new Map(serverNames(scenario));

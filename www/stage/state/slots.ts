@@ -1,6 +1,7 @@
 // What the stage needs to know about the features, which it does not import. app/slots.ts fills this table, and
 // panels/slots.ts has the same for what they draw. Where a slot is empty, the stage does without it.
 
+import type { ClusterLayer, Styled } from '../../diagrams/appearance.ts';
 import type { Picture } from '../../diagrams/show.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { ScriptedNarrator } from '../../run/explain/scripted-narrator.ts';
@@ -71,6 +72,11 @@ export const forStage = <Own extends { readonly type: string }>(action: Action |
 
 const MISSING = problem({ type: 'partNotLoaded' });
 
+export interface RegionDrawing {
+  readonly layer: ClusterLayer;
+  titleOf(ui: Styled, region: string): string;
+}
+
 export const slots: {
   authored?(state: State): Authored | null;
   guide?: Guide;
@@ -78,6 +84,8 @@ export const slots: {
   trials?: Trials;
   /** Whether a dialog is open that the scene does not name. */
   hasOwnDialog?(state: State): boolean;
+  /** Draws the regions of a cluster. Asking for it starts its download. */
+  regions?(): RegionDrawing | undefined;
   readonly exits: Exits;
 } = {
   exits: {

@@ -52,6 +52,7 @@ import { labelsOf } from './language.ts';
 import { type NarrationView, withoutNarrator } from './narration.ts';
 import type { NarrationBuilder } from './narration-builder.ts';
 import type { OverwrittenEntries } from './overwritten.ts';
+import { withRegions } from './regions.ts';
 import { runsOn } from './running.ts';
 import { isScripted } from './scripted.ts';
 import { shownNames } from './shown-names.ts';
@@ -236,6 +237,10 @@ export class ViewModelBuilder {
     const said = (isSimple && inspection?.conclusion) || narration?.steps[narration.at];
     const keepsOverwritten = layout === 'stage' || state.scene.isRecap;
     const showsChecks = state.scene.overlay === 'verdict' || (drawer === 'checks' && !playing);
+    const naming = {
+      ...shownNames(state, parts.scenario),
+      translations: layout === 'figure' ? undefined : labelsOf(state),
+    };
     const viewModel: ViewModel = {
       frame: logFrom === null ? this.#withClaimedEntries(frame, said, state) : frame,
       violation,
@@ -246,8 +251,7 @@ export class ViewModelBuilder {
       undoable,
       ui: {
         ...uiOf(state),
-        ...shownNames(state, parts.scenario),
-        translations: layout === 'figure' ? undefined : labelsOf(state),
+        ...withRegions(naming, state, parts.scenario, frame),
         annotations: stageAnnotations(state, parts.scenario),
         window: spaceTime.window,
         atUs: playing ? state.scene.atUs : frame.atUs,

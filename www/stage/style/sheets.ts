@@ -63,6 +63,7 @@ export const presentSheet = new CSSStyleSheet();
 export const taskSheet = new CSSStyleSheet();
 export const taskPageSheet = new CSSStyleSheet();
 export const puzzleSheet = new CSSStyleSheet();
+export const regionsSheet = new CSSStyleSheet();
 
 const cache = new Map<string, CSSStyleSheet>();
 
@@ -119,6 +120,7 @@ export const sheets: CSSStyleSheet[] = [
   taskSheet,
   taskPageSheet,
   puzzleSheet,
+  regionsSheet,
   laterSheets.overlays,
 ];
 

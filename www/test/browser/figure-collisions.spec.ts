@@ -1,7 +1,8 @@
-// No text of the figures in examples/figures, or of one with random notes, is covered, crossed, cut off or too small.
+// No text of the figures in figures/ and examples/figures, or of one with random notes, is covered, crossed, cut off or too small.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { allFigures } from '../figure-files.ts';
 import { NOTED_MS, randomNotes } from '../random-notes.ts';
 import { collisions } from './collisions.ts';
 import { expect, inTurn, rendered, sample, test } from './page.ts';
@@ -70,14 +71,10 @@ const coveredByNotes = (page: Page): Promise<string[]> =>
     });
   });
 
-for (const [n, file] of sample(
-  readdirSync(FOLDER).filter((name) => name.endsWith('.raft')),
-  8,
-).entries())
+for (const [n, [file, text]] of sample([...allFigures()], 14).entries())
   test(`the figure ${file}`, async ({ page }) => {
     await page.goto('./?embed');
-    for (const lang of inTurn(['en', 'zh'], n))
-      await expectReadable(page, readFileSync(`${FOLDER}/${file}`, 'utf8'), { lang });
+    for (const lang of inTurn(['en', 'zh'], n)) await expectReadable(page, text, { lang });
   });
 
 const examplesIn = (folder: string): string[] =>

@@ -1,9 +1,9 @@
 // Figures on another website, under a strict Content Security Policy. unit/figure.long.test.ts has what needs no browser.
 
-import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { recipe } from '../figure-files.ts';
 import { hosts } from './hosts.ts';
 import { accessibilityProblems, expect, fileTest, hold, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
@@ -138,8 +138,7 @@ fileTest('cases and a storyboard can be prerendered', async () => {
   const ahead: typeof import('../../embed/types/first-picture.d.ts') = await import(
     pathToFileURL(`${SITE}/embed/first-picture.js`).href
   );
-  const drawn = (name: string) =>
-    ahead.firstPicture({ text: readFileSync(`examples/figures/${name}.raft`, 'utf8') });
+  const drawn = (name: string) => ahead.firstPicture({ text: recipe(name) });
   expect(await drawn('four-systems')).toMatch(/>Databend<.*>Another run</s);
   expect(await drawn('figure-8')).toContain('(d) S5 wins');
   expect(await drawn('figure-8-both-endings')).toMatch(/>Either<.*>Or</s);

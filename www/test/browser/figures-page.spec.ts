@@ -28,10 +28,10 @@ async function use(figure: Locator): Promise<string[]> {
   else await button.click();
   // With reduced motion, a command waits for *Play*.
   if (
-    (await figure.locator('.reset:not(.absent)').count()) + (await slider.count()) > 0 ||
+    (await figure.locator('button.reset:not(.absent)').count()) + (await slider.count()) > 0 ||
     before.includes('Crash the leader')
   )
-    await expect(figure.locator('.reset')).toBeVisible();
+    await expect(figure.locator('button.reset')).toBeVisible();
   if ((await figure.locator('.figure-controls > .tool').count()) > 0)
     await figure.evaluate((one: HTMLElementTagNameMap['raft-playground']) => one.seek(one.currentTime + 500));
   await expect.poll(() => lookOf(figure)).not.toEqual(before);
@@ -46,7 +46,7 @@ async function copied(page: Page, format: string): Promise<string> {
   return page.getByRole('textbox', { name: 'Text to copy' }).inputValue();
 }
 
-for (const name of sample(NAMES, 3))
+for (const name of sample(NAMES, 9))
   freshTest(`${name} is the same in a post, as Markdown, HTML and iframe`, async ({ page }) => {
     const site = await hosts();
     await page.setViewportSize(PHONE);
@@ -117,13 +117,10 @@ test('a chart is copied as an SVG', async ({ page }) => {
   expect(await copied(page, 'SVG')).toMatch(/^<svg .*>max-entries</s);
 });
 
-freshTest(
-  'without JavaScript, each figure has its picture and its text',
-  async ({ browser, baseURL }) => {
-    const context = await browser.newContext({ baseURL: String(baseURL), javaScriptEnabled: false });
-    const page = await context.newPage();
-    await page.goto('figures/');
-    await expect(page.locator('section:has(.figure .picture) pre:visible')).toHaveCount(NAMES.length);
-    await context.close();
-  },
-);
+freshTest('without JavaScript, each figure has its picture and its text', async ({ browser, baseURL }) => {
+  const context = await browser.newContext({ baseURL: String(baseURL), javaScriptEnabled: false });
+  const page = await context.newPage();
+  await page.goto('figures/');
+  await expect(page.locator('section:has(.figure .picture) pre:visible')).toHaveCount(NAMES.length);
+  await context.close();
+});

@@ -11,6 +11,7 @@ const FOLDERS = [
   'run/',
   'diagrams/',
   'stage/',
+  'features/regions/',
   'features/reads/',
   'features/figures/',
   'features/ask/',

@@ -415,6 +415,39 @@ const CAPTIONS = {
   "S2 has been elected. S1 did not answer C2's read, because it had no lease any more.":
     'S2 已当选。S1 已没有租约，所以没有回复 C2 的读请求。',
   'S2 has answered C2: x is 1.': 'S2 回复了 C2：x 是 1。',
+  // three-zones
+  'The zones are close, so x=1 is committed within a few milliseconds.':
+    '可用区之间很近，x=1 几毫秒内就提交了。',
+  'The leader’s zone is lost. The other two zones have two of the three servers.':
+    'Leader 所在的可用区宕机。另外两个可用区有三个节点中的两个。',
+  'They have elected a leader, and committed x=2.': '它们选出了 Leader，并提交了 x=2。',
+  // two-data-centres
+  'Frankfurt has three of the five servers, so x=1 is committed before Dublin has heard of it.':
+    '法兰克福有五个节点中的三个，所以都柏林还没收到 x=1，它就已经提交了。',
+  'Frankfurt is lost. Dublin has a full copy of the data, but only two of the five votes.':
+    '法兰克福宕机。都柏林有完整的数据副本，但只有五票中的两票。',
+  'Dublin cannot elect a leader, so x=2 is not written. The cluster has stopped.':
+    '都柏林选不出 Leader，x=2 写不进去。集群停摆了。',
+  // tie-breaker
+  'Frankfurt has only two of the five servers, so x=1 has waited for an answer from elsewhere.':
+    '法兰克福只有五个节点中的两个，所以 x=1 要等其他地域的回复。',
+  'Frankfurt is lost. Dublin and the tie-breaker in Sweden have three of the five votes.':
+    '法兰克福宕机。都柏林加上瑞典的仲裁节点，有五票中的三票。',
+  'They have elected a leader, and committed x=2. The cluster goes on.':
+    '它们选出了 Leader，并提交了 x=2。集群继续运行。',
+  // one-continent
+  'The leader in California waits 49 ms for Iowa, its nearest neighbour, and commits x=1.':
+    '加利福尼亚的 Leader 等最近的艾奥瓦等了 49 ms，然后提交 x=1。',
+  'The leadership has moved to Virginia, which is closer to Iowa.':
+    'Leader 身份移交到了离艾奥瓦更近的弗吉尼亚。',
+  'From there, a majority is only 29 ms away. x=2 is committed before California has replied.':
+    '从那里到多数派只要 29 ms。加利福尼亚还没回复，x=2 就已提交。',
+  // around-the-world
+  'x=1 is committed after one round trip to Frankfurt. The leader does not wait for Tokyo.':
+    '到法兰克福往返一次后，x=1 就提交了。Leader 不用等东京。',
+  'Frankfurt is lost. Now the majority needs Tokyo.': '法兰克福宕机。现在要凑成多数派，就得靠东京。',
+  'The cluster goes on, but x=2 has waited for a round trip of 172 ms instead of 95 ms.':
+    '集群继续运行，但 x=2 等的往返时间是 172 ms，而不是 95 ms。',
   // lost-majority
   'x=2 is committed on S3, S4 and S5. S1 and S2 cannot be reached and have only x=1.':
     'x=2 已在 S3、S4 和 S5 上提交。S1 和 S2 连不上，只有 x=1。',

@@ -15,6 +15,7 @@ import { centredIn, centreOf } from '../../../diagrams/cluster/layout.ts';
 import { alikeOf, summarizeBySide } from '../../../diagrams/large-clusters.ts';
 import type { Spotlight } from '../../../diagrams/spotlight.ts';
 import styles from '../../../diagrams/style/cluster-layers.css?inline';
+import regionStyles from '../../../diagrams/style/regions.css?inline';
 import { lostWritesIn, spokenLosses } from '../../../diagrams/trace-queries/lost-writes.ts';
 import { quorumsIn } from '../../../diagrams/trace-queries/quorums.ts';
 import { type RoundOptions, roundsIn, sentenceTimes } from '../../../diagrams/trace-queries/rounds.ts';
@@ -44,7 +45,7 @@ export default {
   traits: { time: 'moment', isClickable: true },
   layers: CLUSTER_LAYERS,
   button: { label: 'Cluster', isCommon: true },
-  styles,
+  styles: styles + regionStyles,
   paint,
   onStage({ viewModel, layers, panels }) {
     const { ui, frame, scenario } = viewModel;

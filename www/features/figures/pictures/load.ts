@@ -3,6 +3,7 @@
 import { Lazy } from '../../../base/engine/lazy.ts';
 import { isChinese } from '../../../base/translations/language.ts';
 import { EXTRA_LAYERS, needsExtraLayers } from '../../../diagrams/appearance/layers.ts';
+import { REGIONS } from '../../../diagrams/regions/load.ts';
 import { type FigurePicture, PICTURE_NAMES, type PictureName } from '../../../diagrams/show.ts';
 import { NARRATOR } from '../../../run/explain/narrator.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
@@ -61,6 +62,7 @@ export async function loadPainters(scene: Scene, needsNarrator = true): Promise<
     hasAnswer ? ANSWER.load() : undefined,
     scene.readouts?.length ? READOUTS.load() : undefined,
     needsExtraLayers(scene.pictures ?? []) && EXTRA_LAYERS.load(),
+    scene.pictures?.includes('map') && REGIONS.load(),
     VIEW_DETAILS.load(),
     (scene.isRecap || (scene.isPointed && needsNarrator)) && STOPS.load(),
   ]);

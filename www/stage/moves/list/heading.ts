@@ -36,6 +36,8 @@ export interface Situation {
   readonly groups: Groups | null;
   withRole(server: Name): Phrase;
   message(id: number): Phrase;
+  /** The region whose servers these are, if they are all of them. */
+  regionOf?(servers: readonly Name[]): string | undefined;
 }
 
 /** Commands with the same verb share it: “write x=2 and x=3”. Only a verb with one value can be shared. */
@@ -262,8 +264,10 @@ function plannedMessage(
 }
 
 /** Of several servers, only the leader has its role. It comes last, so that its comma ends no item of the list. */
-function targets(servers: readonly Name[], { leader, withRole }: Situation): Phrase {
+function targets(servers: readonly Name[], { leader, withRole, regionOf }: Situation): Phrase {
   if (servers.length === 1) return listed(servers.map(withRole));
+  const region = regionOf?.(servers.filter(isServer));
+  if (region) return named(region);
   const others = servers.filter((id) => id !== leader).map(named);
   if (leader === null || others.length === servers.length) return listed(others);
   return phrase('# and #', others.length > 4 ? listed(others, 4) : joined('#, #', others), withRole(leader));
@@ -285,6 +289,11 @@ function partitionPart(groups: Groups, situation: Situation): Part {
   const before = situation.groups?.length
     ? situation.groups
     : sides.length === 1 && groups.filter((group) => group.some(isServer));
+  const [region] =
+    sides.length === 2 && !situation.groups?.length
+      ? sides.flatMap((side) => situation.regionOf?.(side) ?? [])
+      : [];
+  if (region) return say('splitOff', named(region));
   const change = before && changePart(before, groups, situation);
   if (change) return change;
   const movesClients = sides.length < 2 || sidesKey(groups) === sidesKey(situation.groups ?? []);

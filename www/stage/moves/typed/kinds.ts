@@ -1,10 +1,12 @@
 // The kinds of moves that a reader can make: the step that each writes, and its sentence.
 
+import { commandText } from '../../../base/engine/engine.ts';
 import { Refusal } from '../../../base/engine/refusal.ts';
 import type { Phrase } from '../../../base/translations/phrase.ts';
 import type { WhatIfLabel } from '../../../base/translations/what-if.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import { leaderOf } from '../../../run/explain/quorum.ts';
+import { grow } from '../../../run/scenario/regions.ts';
 import {
   allMessagesLine,
   clause,
@@ -86,12 +88,13 @@ const prepared = (preparation: Preparation, move: MoveDefinition): MoveDefinitio
 function startServer(frame: Frame): string[] {
   const { servers, groups } = frame;
   const count = servers.length + 1;
-  if (!groups) return [`servers ${count}`];
   const leader = leaderOf(frame);
+  const start = commandText(grow('servers', count, frame, leader?.id));
+  if (!groups) return [start];
   const [largest] = groups.toSorted((a, b) => b.length - a.length);
   const side = leader ? groups.find((group) => group.includes(leader.id)) : largest;
   const sides = groups.map((group) => (group === side ? [...group, `S${count}`] : group).join(' '));
-  return [`servers ${count}`, `partition ${sides.join(' | ')}`];
+  return [start, `partition ${sides.join(' | ')}`];
 }
 
 /** The step lists all voters, so in another cluster it would change more than its label says. */
@@ -259,7 +262,9 @@ export function preparationOf(move: Move, clients: number, frameOf: () => Frame)
   const client = Number(clientOf(move)?.slice(1) ?? 0);
   // In the header, a new client would appear in the earlier pictures too.
   const isNew = client > clients && client > frameOf().clients.length;
-  return [...(isNew ? [`clients ${client}`] : []), ...(preparation?.(frameOf(), ...values) ?? [])];
+  const neighbour = values.find((value) => /^S\d+$/.test(value));
+  const start = isNew ? [commandText(grow('clients', client, frameOf(), neighbour))] : [];
+  return [...start, ...(preparation?.(frameOf(), ...values) ?? [])];
 }
 
 /** `null` if the kind is unknown, or if the values do not fit it. */

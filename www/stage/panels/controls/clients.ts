@@ -7,6 +7,7 @@ import { leaderOf, reachedBy } from '../../../run/explain/quorum.ts';
 import { wayOption } from '../../../run/explain/ways-to-read.ts';
 import { askingFor, type Entered, entered, type ReadNumber } from '../../../run/scenario/entered.ts';
 import { MOST_CLIENTS } from '../../../run/scenario/instructive.ts';
+import { grow } from '../../../run/scenario/regions.ts';
 import { runningLoads } from '../../../run/scenario/script-lines.ts';
 import { giving } from '../../state/actions.ts';
 import { type Content, type ControlsProps, field, preview, selectField } from './panel.ts';
@@ -41,7 +42,7 @@ export function addClient(panel: ControlsProps): TemplateResult {
     description,
     obstacle: count > MOST_CLIENTS ? t('A run has at most # clients.', MOST_CLIENTS) : null,
   };
-  return commandControl('clients', [{ type: 'clients', count }], panel, look);
+  return commandControl('clients', [grow('clients', count, panel.viewModel.frame)], panel, look);
 }
 
 export const noClients = (panel: ControlsProps): TemplateResult =>

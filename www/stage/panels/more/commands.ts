@@ -17,6 +17,7 @@ import { clientsOn, mainServer, splitCommand } from '../../../run/scenario/instr
 import { COMMANDS } from '../../../run/scenario/language.ts';
 import { moveCommand } from '../../../run/scenario/partition.ts';
 import { type PossibleActions, possibleActions } from '../../../run/scenario/possible-actions.ts';
+import { grow } from '../../../run/scenario/regions.ts';
 import { findCommand } from '../../../run/scenario/vocabulary.ts';
 import { canChangeMembers, type Fields } from '../../state/state.ts';
 import { addClient, CONFIRMATIONS, clientOf, load, noClients, singleOperation } from '../controls/clients.ts';
@@ -318,7 +319,7 @@ function spareServer(panel: ControlsProps, id: string) {
   const count = panel.viewModel.frame.servers.length + 1;
   const description = t('Starts a spare server with an empty disk, which you can then add.');
   const look = { id: `spare-${id}`, text: t('Start S#', count), description };
-  return commandControl('servers', [{ type: 'servers', count }], panel, look);
+  return commandControl('servers', [grow('servers', count, panel.viewModel.frame)], panel, look);
 }
 
 const MEMBERS: readonly Findable[] = [

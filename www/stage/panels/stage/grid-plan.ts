@@ -41,7 +41,12 @@ export function planGrid(props: PageProps): GridPlan {
   const hasRoomForList = !isCompact || analysis !== 'table';
   const isAboutRow = detail === 'card' && selectedRound(state.scene) !== undefined;
   const hasList = isListOpen && (isAboutRow || (hasColumn && hasRoomForList));
-  return { ...outline, analysis, hasList, view: viewOf(outline, hasList, state) };
+  return {
+    ...outline,
+    analysis,
+    hasList,
+    view: viewOf(outline, hasList, viewModel.ui.regions !== undefined, state),
+  };
 }
 
 /** A link can have an open line without asking for the full analysis. */
@@ -64,13 +69,15 @@ function detailOf(state: State): Detail | null {
   if (hasCard(state)) return 'card';
   const panel = stagePanelOf(state);
   if (panel !== 'reads' && state.scene.messagesOf !== null) return 'messages';
+  if (panel === 'regions') return 'more'; // it is laid out in the same way
   return panel ?? (state.site === null ? null : 'card');
 }
 
-function viewOf(outline: Outline, hasList: boolean, state: State): GridPlan['view'] {
+function viewOf(outline: Outline, hasList: boolean, hasMap: boolean, state: State): GridPlan['view'] {
   const { arrangement, isCompact, detail, hasColumn } = outline;
   if (detail === 'reads' || (detail === 'messages' && arrangement !== 'wide')) return null;
-  if (!isCompact) return 'logs';
+  // A map has taken the room of the logs, which stand in the column's place.
+  if (!isCompact) return arrangement === 'wide' && hasMap && (hasColumn || detail !== null) ? null : 'logs';
   if (hasList) return 'list';
   if (hasColumn) return 'analysis';
   if (detail === null) return drawerOf(state) === 'none' ? 'logs' : 'drawer';

@@ -25,6 +25,7 @@ const CLUSTER = {
   few: { width: 338, height: 308 },
   many: { width: 372, height: 340 },
   task: { width: 338, height: 270 },
+  map: { width: 680, height: 380 },
 };
 
 /** The smallest cluster whose circles spell out their terms. To keep those words, a phone scales it down as far as `LEAST_ZOOM`. */
@@ -71,6 +72,8 @@ const zoomFor = (area: Size, size: Size, least: number): number =>
 
 function clusterSize({ viewModel: { frame, ui }, state }: PageProps, { arrangement }: GridPlan): Size {
   const area = ui.size.cluster;
+  if (ui.regions && arrangement === 'wide') return reduced(area, zoomFor(area, CLUSTER.map, PHONE_ZOOM));
+  if (ui.regions) return area;
   if (hasTask(state)) {
     // In a wide area, a ring of servers would become flat.
     const isRing = arrangement === 'wide' && frame.groups === null;
@@ -99,7 +102,7 @@ function logsZoom({ viewModel, state }: PageProps, { arrangement, detail, hasCol
   const { ui } = viewModel;
   const { width, height } = ui.size.logs;
   if (arrangement === 'wide') {
-    const kept = hasColumn || detail !== null ? LOGS_WIDTH.besideColumn : LOGS_WIDTH.alone;
+    const kept = hasColumn || detail !== null || ui.regions ? LOGS_WIDTH.besideColumn : LOGS_WIDTH.alone;
     const enlarged = Math.min(width / kept, height / STACKED_LOGS);
     const isForProjector = isTerse(viewModel, state) || showsOnlyOpening(viewModel, state);
     const least = isForProjector

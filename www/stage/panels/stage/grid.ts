@@ -36,6 +36,7 @@ export function gridAttributes({ viewModel, state }: PageProps, plan: GridPlan):
       `${gridClasses(state.page)} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'}`,
       (hasColumn || detail !== null) && 'with-column',
       hasList && 'with-list',
+      viewModel.ui.regions && 'with-regions',
       isTerse(viewModel, state) && 'terse',
       showsOnlyOpening(viewModel, state) && 'opening',
       drawerOf(state) !== 'none' && 'with-drawer',

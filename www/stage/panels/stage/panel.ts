@@ -31,6 +31,7 @@ export function stagePanel(props: PageProps): OpenPanel | null {
   // A panel stays in the page while the messages hide it, so that the focus can return to it.
   const content = html`${panel === 'reads' ? viewSlots.trials?.panel(props) : nothing}
     ${panel === 'timeouts' ? withPart(PARTS.timeouts, ({ timeoutsPanel }) => timeoutsPanel(props)) : nothing}
+    ${panel === 'regions' ? withPart(viewSlots.regions, (views) => views.panel(props)) : nothing}
     ${panel === 'more' ? morePanel(props) : nothing}
     ${hasMessages ? withPart(PARTS.messages, ({ messagesPanel }) => messagesPanel(props)) : nothing}`;
   const isWide = hasMessages || panel === 'reads';

@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { parseValue } from '../../../base/engine/engine.ts';
 import { isSameValue, type Settings, settingValue } from '../../../base/engine/settings.ts';
 import { t, tParts } from '../../../base/translations/t.ts';
+import { nameOf } from '../../../diagrams/appearance.ts';
 import { isBlocked } from '../../../diagrams/cluster/partition-sides.ts';
 import type { Name } from '../../../diagrams/types.ts';
 import type { Command, Frame, TimeRange } from '../../../generated/engine.ts';
@@ -22,6 +23,7 @@ import type { PageProps, SitePlace } from '../card.ts';
 import { errorOf, fieldError } from '../field-error.ts';
 import { icons } from '../icons.ts';
 import { popup } from '../popup.ts';
+import { viewSlots } from '../slots.ts';
 
 /** The field with the distance, until it is applied. */
 const FIELD = `${UNSENT_SETTING}distance`;
@@ -32,6 +34,9 @@ interface Sides {
 }
 
 const isServer = (id: Name): boolean => id.startsWith('S');
+
+const isSameSet = (some: readonly Name[], others: readonly Name[]): boolean =>
+  new Set(some).symmetricDifference(new Set(others)).size === 0;
 
 /** Divides servers and clients into the group and the others. If the group has no client, the clients are with the larger part of the servers. */
 export function sidesOf(site: readonly Name[], { servers, clients }: Frame): Sides {
@@ -67,17 +72,20 @@ export function siteMenu(props: PageProps, place: SitePlace): TemplateResult {
   const site = state.site ?? [];
   const sides = sidesOf(site, frame);
   const isDivided = [sides.inside, sides.outside].every((side) => side.some(isServer));
-  const title = isDivided ? `${sides.inside.join(' ')} ↔ ${sides.outside.join(' ')}` : t('Choose servers');
+  const region = viewModel.ui.regions && frame.regions?.find(({ members }) => isSameSet(members, site));
+  let title = isDivided ? `${sides.inside.join(' ')} ↔ ${sides.outside.join(' ')}` : t('Choose servers');
+  if (region) title = nameOf(viewModel.ui, region.name);
+  const toggle = ({ id }: { id: Name }) =>
+    html`<button type="button" class="chip toggle" aria-pressed=${site.includes(id)} @click=${() => dispatch({ type: 'siteChosen', names: toggleName(site, id) })}>${id}</button>`;
+  const group = () =>
+    html`<div class="chips" role="group" aria-label=${t('Servers in the group')}>${frame.servers.map(toggle)}</div>
+    ${isDivided ? actions(sides, props) : nothing}`;
   const close = () => dispatch({ type: 'selectionCleared' });
   return html`<div class="stage-menu site ${place === 'corner' ? cornerFor(site, props) : place}" role="group" aria-label=${title} tabindex="-1"
     ${popup({ isEmbedded: state.isEmbedded, field: 'input' })}>
     <div class="titled"><h2>${title}</h2>
       <button type="button" class="tool small" aria-label=${t('Close the menu')} title=${t('Close (Esc)')} @click=${close}>${icons.close}</button></div>
-    <div class="chips" role="group" aria-label=${t('Servers in the group')}>${frame.servers.map(
-      ({ id }) =>
-        html`<button type="button" class="chip toggle" aria-pressed=${site.includes(id)} @click=${() => dispatch({ type: 'siteChosen', names: toggleName(site, id) })}>${id}</button>`,
-    )}</div>
-    ${isDivided ? actions(sides, props) : nothing}
+    ${region ? viewSlots.regions.request()?.card(props, region) : group()}
   </div>`;
 }
 

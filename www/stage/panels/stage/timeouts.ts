@@ -27,10 +27,10 @@ const STEPS = SLIDERS.slice(0, 1).flatMap(sliderSteps);
 
 export function timeoutsPanel(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
-  const { protocol, atUs } = viewModel.frame;
+  const { protocol, atUs, regions } = viewModel.frame;
   const outcome = `${presetEffectText(viewModel.scenario, atUs) ?? ''} ${state.stagePanels.report}`.trim();
   const content = html`<h2>${t('Timeouts')}</h2>
-    ${SLIDERS.filter((one) => isAvailable(one, protocol)).map((one) => slider(one, props))}
+    ${SLIDERS.filter((one) => isAvailable(one, protocol) && !(regions && one.name === 'latency')).map((one) => slider(one, props))}
     ${protocol === 'raft' ? choices(props) : nothing}
     <p class="outcome" role="status" aria-live=${state.scene.playing ? 'off' : 'polite'}>${outcome || t('Changes apply from now on.')}</p>`;
   return panelFrame(props, { panel: 'timeouts', label: t('Timeouts'), look: 'timeouts' }, content);

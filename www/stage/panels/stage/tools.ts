@@ -13,7 +13,7 @@ import { topicOf } from '../../../run/scenario/topics.ts';
 import { departureFromPaper } from '../../moves/paper.ts';
 import { RULE_OPTIONS, type RuleOption, rulesOf, withRule } from '../../moves/rule-sets.ts';
 import { canReplay, movesOf } from '../../moves/run-moves.ts';
-import { type Action, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
+import { type Action, problem, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
 import { isFlowOpen } from '../../state/flow.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
 import { isSolving, slots } from '../../state/slots.ts';
@@ -23,6 +23,7 @@ import type { ViewModel } from '../../state/view-model.ts';
 import type { PageProps } from '../card.ts';
 import { EDIT_RUN } from '../edit-run.ts';
 import { shareButton } from '../share-button.ts';
+import { viewSlots } from '../slots.ts';
 import { menuChoices, menuItem, toolsMenu } from '../tools-menu.ts';
 import { topicLink } from '../topic-link.ts';
 import { explainButton } from './explain-button.ts';
@@ -81,13 +82,16 @@ const isSizeFixed = (state: State): boolean => isRunFixed(state) || state.drawTa
 
 function sizeMenu(props: PageProps): Content {
   if (isSizeFixed(props.state)) return nothing;
-  const label = sizeLabel(sizeOf(props.viewModel));
+  const { regions } = props.viewModel.frame;
+  const size = sizeLabel(sizeOf(props.viewModel));
+  const label = regions && regions.length > 1 ? t('# in # regions', size, regions.length) : size;
   return toolsMenu({ id: 'size', label }, html`${sizeItems(props)}`);
 }
 
-function sizeItems({ viewModel, state, dispatch }: PageProps): Content {
+function sizeItems(props: PageProps): Content {
+  const { viewModel, state, dispatch } = props;
   if (isSizeFixed(state)) return nothing;
-  const replays = isMoveByMove(viewModel.scenario);
+  const replays = isMoveByMove(viewModel.scenario) && !viewModel.frame.regions;
   const count = sizeOf(viewModel);
   const add = menuItem({
     id: 'add-server',
@@ -103,7 +107,7 @@ function sizeItems({ viewModel, state, dispatch }: PageProps): Content {
   const choice = (servers: number) => ({
     label: String(servers),
     name: sizeLabel(servers),
-    isCurrent: servers === count,
+    isCurrent: servers === count && !viewModel.frame.regions,
     press: () =>
       dispatch(
         replays
@@ -115,7 +119,37 @@ function sizeItems({ viewModel, state, dispatch }: PageProps): Content {
     replays ? 'Replay the same moves with this many servers' : 'Start over with this many servers',
   );
   return html`${canChangeMembers(state, viewModel.scenario) ? add : nothing}
-    ${guard([heading, count], () => menuChoices(heading, SIZES.map(choice)))}`;
+    ${guard([heading, count, !viewModel.frame.regions], () => menuChoices(heading, SIZES.map(choice)))}${regionItems(props)}`;
+}
+
+/** The built-in scenarios whose regions the menu offers. */
+const LAYOUTS = [
+  ['three-zones', translatable('Three zones')],
+  ['two-data-centres', translatable('Two data centres')],
+  ['tie-breaker', translatable('Two and a tie-breaker')],
+  ['one-continent', translatable('Across a continent')],
+  ['around-the-world', translatable('Around the world')],
+] as const;
+
+function regionItems(props: PageProps): unknown {
+  const { viewModel, dispatch } = props;
+  if (!canReplay(viewModel.scenario)) return nothing;
+  const start = (scenario: string) =>
+    viewSlots.regions
+      .load()
+      .then((views) => views.startReadyMade(props, scenario))
+      .catch(() => dispatch(problem({ type: 'partNotLoaded' })));
+  const choices = LAYOUTS.map(([scenario, label]) => ({
+    label: t(label),
+    isCurrent: false,
+    press: () => start(scenario),
+  }));
+  choices.push({
+    label: t('Your own…'),
+    isCurrent: false,
+    press: async () => dispatch({ type: 'stagePanelToggled', panel: 'regions' }),
+  });
+  return html`<div class="layout-choices">${menuChoices(t('Or place the servers in regions'), choices)}</div>`;
 }
 
 export const RULE_TEXTS: Readonly<Record<RuleOption, { label: StageLabel; detail: StageLabel }>> = {

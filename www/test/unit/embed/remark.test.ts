@@ -1,6 +1,6 @@
 // The remark plugin turns blocks into live pictures, and stops a build at the line of a mistake.
 
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
@@ -12,6 +12,7 @@ import type { MarkdownNode, RemarkRaftOptions } from '../../../embed/types/remar
 import { storyTextOf } from '../../../run/scenario/answer-file.mjs';
 import { openLink } from '../../../run/scenario/links.ts';
 import { startEngine } from '../../engine.ts';
+import { allFigures } from '../../figure-files.ts';
 import { sample } from '../../sample.ts';
 
 /** In a block at line 10, the next line is 14. */
@@ -236,8 +237,7 @@ test.each([{ width: '680' }, { width: 10 }, { theme: 'auto' }, { home: 'your.hos
 );
 
 test('the examples and the answers are drawn, apart from charts and tables', async () => {
-  const examples = readdirSync('examples/figures').filter((name) => name.endsWith('.raft'));
-  const texts = examples.map((name) => readFileSync(`examples/figures/${name}`, 'utf8'));
+  const texts = allFigures().values();
   for (const text of sample([...texts, ...readAnswers().map(storyTextOf)], 40)) {
     const { image } = await drawn(text);
     if (image) expect(image.height, text).toBeGreaterThan(50);

@@ -2,7 +2,6 @@
 
 // The fields of a figure that run a scenario more than once, or add to its pictures: from `rerun` to `readouts`.
 
-import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { openSession, type SessionView } from '../../../../base/engine/engine.ts';
 import { settingValue } from '../../../../base/engine/settings.ts';
@@ -11,6 +10,7 @@ import { Session } from '../../../../pkg/raft_wasm.js';
 import { ALL_FIELDS } from '../../../../stage/scene/scene.ts';
 import { element, opened } from '../../../drawn-figure.ts';
 import { drawnPage, loadPage } from '../../../drawn-page.ts';
+import { recipe } from '../../../figure-files.ts';
 
 beforeAll(loadPage);
 afterEach(() => vi.useRealTimers());
@@ -22,7 +22,7 @@ const TIMEOUT = 'slider="election-timeout max 150ms..400ms"';
 
 const figure = (attributes: string, text = RUN) =>
   opened(element(`<raft-playground ${attributes}>${text}</raft-playground>`));
-const example = (name: string) => figure('', readFileSync(`examples/figures/${name}.raft`, 'utf8'));
+const example = (name: string) => figure('', recipe(name));
 
 type Page = Awaited<ReturnType<typeof figure>>;
 

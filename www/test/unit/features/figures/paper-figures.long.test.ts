@@ -5,13 +5,13 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { ENGINE, startEngine } from '../../../engine.ts';
+import { recipe as example } from '../../../figure-files.ts';
 import { figure } from '../../../painted-figure.ts';
 import { sample } from '../../../sample.ts';
 import { brokenScenarioTexts, scenarioTexts } from '../../../scenarios.ts';
 
 beforeAll(startEngine);
 
-const example = (name: string): string => readFileSync(`examples/figures/${name}.raft`, 'utf8');
 const builtIn = (name: string): string => readFileSync(`scenarios/${name}.raft`, 'utf8');
 
 test('in Figure 4, a server stands in its role, and the arrow that brought it there stands out', () => {

@@ -2,16 +2,15 @@
 
 // What the cluster shows when it stands still.
 
-import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { startEngine } from '../../../engine.ts';
+import { recipe as example } from '../../../figure-files.ts';
 import { figure } from '../../../painted-figure.ts';
 
 beforeAll(startEngine);
 
 const STILL = { show: 'cluster', controls: 'none' };
 const ARROWS = { ...STILL, show: 'cluster arrows' };
-const example = (name: string): string => readFileSync(`examples/figures/${name}.raft`, 'utf8');
 
 test('a still has heartbeats only if it is about them', () => {
   const text = 'raft 1\nservers 3\nset latency 10ms\nset write 0ms\nset fsync 1ms\n@0ms timeout S1';
