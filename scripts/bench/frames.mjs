@@ -12,6 +12,7 @@
 // `--size 390x844`      sets the size of the page
 // `--stage`             measures the load of the playing stage instead, for 10 s, also after a simulated hour
 // `--drawer`            measures the load of the stage with the space-time diagram instead, for 5 and 101 servers at 1/10× and 1×
+// `--map`               compares the load of the stage with and without a map instead. It takes the options of `--stage`
 // `--flow`              compares a new row of the message flow after one and after ten simulated minutes instead
 // `--variations`        measures switching between variations, their memory, and actions after ten minutes of load instead
 // `--against DIR`       with `--stage`, `--drawer` or `--editor`: compares with the site of another build
@@ -27,7 +28,7 @@ import { serve } from '../tasks/server.mjs';
 import { measureEditor, measureMoves, measureVerdicts } from './editor-load.mjs';
 import { measureFlow } from './flow-load.mjs';
 import { measureReruns } from './rerun-load.mjs';
-import { measureDrawerLoad, measureStageLoad, useSteadyFrames } from './stage-load.mjs';
+import { measureDrawerLoad, measureMapLoad, measureStageLoad, useSteadyFrames } from './stage-load.mjs';
 import { measureVariations } from './variation-load.mjs';
 
 const { values: options } = parseArgs({
@@ -40,6 +41,7 @@ const { values: options } = parseArgs({
     'what-if': { type: 'boolean' },
     stage: { type: 'boolean' },
     drawer: { type: 'boolean' },
+    map: { type: 'boolean' },
     flow: { type: 'boolean' },
     variations: { type: 'boolean' },
     against: { type: 'string' },
@@ -48,7 +50,7 @@ const { values: options } = parseArgs({
     size: { type: 'string', default: '1440x900' },
   },
 });
-const SECONDS = Number(options.seconds ?? (options.stage || options.drawer ? 10 : 20));
+const SECONDS = Number(options.seconds ?? (options.stage || options.drawer || options.map ? 10 : 20));
 /** Values of the attribute `speed`. */
 const SPEEDS = (options.speeds ?? '1/1000,1/500,1/200,1/100,1/50,1/20,1/10,1/5,1/2,1,2,5,10').split(',');
 const [width, height] = options.size.split('x').map(Number);
@@ -113,9 +115,9 @@ if (options.rerun || options.editor || options['what-if'] || options.flow || opt
   await browser.close();
   process.exit();
 }
-if (options.stage || options.drawer) {
+if (options.stage || options.drawer || options.map) {
   const { against, rounds, 'cpu-time': cpuTime } = options;
-  const measure = options.stage ? measureStageLoad : measureDrawerLoad;
+  const measure = options.stage ? measureStageLoad : options.map ? measureMapLoad : measureDrawerLoad;
   await measure(browser, address, { seconds: SECONDS, rounds: Number(rounds), against, cpuTime });
   await browser.close();
   process.exit();

@@ -64,6 +64,32 @@ export async function measureDrawerLoad(browser, address, options) {
 }
 
 /**
+ * Compares a cluster on the map with the same run without regions, in which each link has its own latency.
+ * @param {import('@playwright/test').Browser} browser @param {string} address @param {LoadOptions} options
+ */
+export async function measureMapLoad(browser, address, options) {
+  const regions = { virginia: ['S1', 'S2', 'C1'], frankfurt: ['S3', 'S4'], tokyo: ['S5'] };
+  const distances = /** @type {const} */ ([
+    ['virginia', 'frankfurt', 48],
+    ['virginia', 'tokyo', 86],
+    ['frankfurt', 'tokyo', 118],
+  ]);
+  const onMap = Object.entries(regions).map(([name, members]) => `region ${name} ${members.join(' ')}`);
+  const plain = [];
+  for (const [one, other, ms] of distances) {
+    onMap.push(`set latency ${one}<->${other} ${ms}ms`);
+    for (const from of regions[one])
+      for (const to of regions[other]) plain.push(`set latency ${from}<->${to} ${ms}ms`);
+  }
+  const run = ['set election-timeout 1s..2s', '0ms timeout S1', '400ms load C1 put every 200ms'];
+  /** @param {string[]} lines */
+  const link = (lines) =>
+    `${address}#raft+1/${[...lines, ...run].map(encodeURIComponent).join('/')}/view=stage/speed=0.1/at=900ms/play=1`;
+  printRow('', ['task', 'script', 'style', 'layout', 'frames/s', 'ms/frame']);
+  await compare(browser, options, { 'without a map': link(plain), 'with the map': link(onMap) });
+}
+
+/**
  * The pages take turns, so that a change in the machine's load affects both.
  * @param {import('@playwright/test').Browser} browser @param {LoadOptions} options @param {Record<string, string>} urls
  */

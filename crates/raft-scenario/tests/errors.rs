@@ -306,7 +306,7 @@ fn bandwidths_are_within_limits() {
     }
     assert_eq!(
         refusal("set contact S1"),
-        "column 13: found \"S1\", expected the server to ask first: leader or random"
+        "column 13: found \"S1\", expected the server to ask first: leader, random or nearest"
     );
 }
 

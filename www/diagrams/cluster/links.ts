@@ -64,7 +64,7 @@ export function wireOf(path: Path, texts: readonly Box[]): string {
 /**
  * Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
  * the selected server are in the tab order. On the stage, an idle link shows only while the reader points at the cluster,
- * or has selected one of its servers.
+ * or has selected one of its servers. Between regions, one arc stands for all links.
  */
 export const links = ({ frame, layout, ui, dispatch }: Scene, texts: readonly Box[]): TemplateResult[] =>
   frame.servers.flatMap((one, i) =>
@@ -81,11 +81,10 @@ export const links = ({ frame, layout, ui, dispatch }: Scene, texts: readonly Bo
       const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
       const isIdle =
         hasLinkLayer(ui) ||
-        (isOnStage &&
-          cutState === 0 &&
+        (cutState === 0 &&
           !isMarked &&
           !isNear &&
-          !frame.messages.some((m) => joins(m, from, to)));
+          (layout.arch !== undefined || (isOnStage && !frame.messages.some((m) => joins(m, from, to)))));
       const select = dispatching(dispatch, { type: 'linkSelected', from, to });
       return svg`<g class=${classes('link', isIdle && 'idle', cutState === 3 && 'cut', !(one.up && other.up) && 'down', isLed && `led ${serverColour(one)}`, isChosen && 'selected')} role="button"
           tabindex=${isNear || isChosen ? 0 : -1} aria-label=${t('Link # to ###', nameOf(ui, from), nameOf(ui, to), t(CUT_TEXTS[cutState] ?? ''), spokenEmphasis(emphasis))} @click=${select} @keydown=${select}>

@@ -3,7 +3,7 @@
 import type { Seats } from '../cluster/seats.ts';
 import { cellOf, type ServerLayout } from '../cluster/server-room.ts';
 import type { Zone } from '../cluster/zones.ts';
-import { type Box, clamp, type Point, type Size } from '../geometry.ts';
+import { type Box, clamp, isInBox, type Point, type Size } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';
 
 export const TITLE = { size: 12, height: 19 };
@@ -84,10 +84,14 @@ const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y
 
 /** The space that a pin keeps around it. */
 const PIN_ROOM = 5;
+/** In px of distance. A card hides its own city only if it would otherwise stand this much further away. */
+const COVERED_PIN = 70;
+/** A card that stands further from its city than this share of the map's width seems to be somewhere else. */
+const FURTHEST = 0.16;
 
 /**
- * Places each card as near to its target as the others allow; `null` if one has no room. Pins must stay visible, so with `arePins` the
- * cards stand beside their targets.
+ * Places each card as near to its target as the others allow; `null` if one has no room. With `arePins`, the cards stand beside their
+ * targets where they can, on the side that faces away from the others.
  */
 export function placeNear(
   cards: readonly Size[],
@@ -95,12 +99,18 @@ export function placeNear(
   area: Size,
   arePins: boolean,
 ): Box[] | null {
-  const pins = arePins ? targets.map((pin) => ({ ...pin, width: 0, height: 0 })) : [];
   function cost(box: Box, target: Point, others: readonly Box[]): number {
-    const outer = withHeading(box);
-    let sum = distance(middleOf(box), target) * (arePins ? 0.4 : 1);
-    if (arePins) sum += distance(nearestIn(box, target), target);
-    for (const pin of pins) if (gapBetween(outer, pin) < PIN_ROOM) return Infinity;
+    const [outer, middle] = [withHeading(box), middleOf(box)];
+    let sum = distance(middle, target);
+    if (arePins) {
+      const away = distance(nearestIn(box, target), target);
+      if (away > FURTHEST * area.width) return Infinity;
+      sum = 0.4 * sum + away - 0.15 * Math.abs(middle.x - area.width / 2);
+      for (const pin of targets) {
+        if (pin === target && isInBox(pin, box)) sum += COVERED_PIN;
+        else if (gapBetween(outer, { ...pin, width: 0, height: 0 }) < PIN_ROOM) return Infinity;
+      }
+    }
     for (const other of others) {
       const gap = gapBetween(outer, withHeading(other));
       if (gap < GAP.least) return Infinity;

@@ -9,7 +9,7 @@ import { areApart, centreOf, type Ground } from '../cluster/layout.ts';
 import { sideOf } from '../cluster/partition-sides.ts';
 import type { Scene } from '../cluster/scene.ts';
 import { membersOf } from '../cluster/zones.ts';
-import { type Box, overlap, type Path, type Point, pointOnPath, round } from '../geometry.ts';
+import { type Box, isInBox, overlap, type Path, type Point, pointOnPath, round } from '../geometry.ts';
 import { boxAround, lineWithGaps } from '../keep-clear.ts';
 import { classes, dispatching } from '../selectable.ts';
 import { fitted, textWidth } from '../text-size.ts';
@@ -96,6 +96,7 @@ function drawArc({ path, text, isCut, label }: Arc, covered: readonly Box[]): un
 }
 
 function drawPin(pin: Point, card: Box, texts: readonly Box[]): unknown {
+  if (isInBox(pin, card)) return nothing;
   return svg`<g class="pin"><path d=${lineWithGaps([pin, nearestIn(card, pin)], texts)} /><circle cx=${round(pin.x)} cy=${round(pin.y)} r="2.6" /></g>`;
 }
 

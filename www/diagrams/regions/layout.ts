@@ -8,7 +8,7 @@ import type { ServerLayout } from '../cluster/server-room.ts';
 import type { Zone } from '../cluster/zones.ts';
 import { type Box, isInBox, type Path, type Point, type Size } from '../geometry.ts';
 import { bent, bestBend, trimmed } from './arcs.ts';
-import { type Card, cardOf, middleOf, nearestIn, placeInRows, placeNear } from './cards.ts';
+import { type Card, cardOf, middleOf, placeInRows, placeNear } from './cards.ts';
 import { CITIES } from './cities.ts';
 import { type CroppedMap, croppedMap } from './map.ts';
 
@@ -21,10 +21,8 @@ export interface RegionsLayout extends ClusterLayout {
 
 /** How many servers stand in a row of a card. The first that fits is used. */
 const ROW_LENGTHS = [3, 5, 2];
-/** A card that stands further from its city than this share of the map's width seems to be somewhere else. */
-const FURTHEST = 0.16;
 /** Cards that cover more of the map than this share would leave little of it to see, and no way for the messages. */
-const FULLEST = 0.4;
+const FULLEST = 0.45;
 
 /** A zone for each region, and an untitled one for those who have none. */
 export function regionZones(frame: Frame, titleOf: (region: string) => string): Zone[] {
@@ -84,7 +82,10 @@ function search(zones: readonly Zone[], given: Size, looks: readonly ServerLayou
     const spread = (cards: readonly Card[]) =>
       isRoomy(cards, size) ? placeNear(cards, zigzag(cards, size), size, false) : null;
     const found =
-      (map && firstThatFits(zones, labelled, size, map, (cards) => onMap(cards, map, size))) ??
+      (map &&
+        firstThatFits(zones, labelled, size, map, (cards) =>
+          isRoomy(cards, size) ? placeNear(cards, map.pins, size, true) : null,
+        )) ??
       firstThatFits(zones, labelled, size, null, spread) ??
       firstThatFits(zones, looks, size, null, inRows);
     if (found) return found;
@@ -93,15 +94,6 @@ function search(zones: readonly Zone[], given: Size, looks: readonly ServerLayou
 
 const isRoomy = (cards: readonly Size[], area: Size): boolean =>
   cards.reduce((sum, { width, height }) => sum + width * height, 0) <= FULLEST * area.width * area.height;
-
-function onMap(cards: readonly Card[], { pins }: CroppedMap, size: Size): Box[] | null {
-  const boxes = isRoomy(cards, size) ? placeNear(cards, pins, size, true) : null;
-  for (const [i, box] of boxes?.entries() ?? []) {
-    const [pin, edge] = [pins[i] as Point, nearestIn(box, pins[i] as Point)];
-    if (Math.hypot(pin.x - edge.x, pin.y - edge.y) > FURTHEST * size.width) return null;
-  }
-  return boxes;
-}
 
 /** From left to right. Every other card stands higher, so that no link has to cross one. */
 const zigzag = ({ length }: readonly Card[], { width, height }: Size): Point[] =>

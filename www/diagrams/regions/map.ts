@@ -13,7 +13,7 @@ export interface CroppedMap {
 /** A map shows at least this share of the equator, so that its coasts can be recognised. */
 const LEAST_SPAN = 0.13;
 /** The share of the map's width and height that the cities span at most. */
-const SPREAD = { x: 0.72, y: 0.5 };
+const SPREAD = { x: 0.7, y: 0.5 };
 /** In px. Closer points of a coast would look the same, and cost time in every frame. */
 const LEAST_STEP = 2;
 

@@ -2,6 +2,7 @@
 
 import { commandText } from '../../base/engine/engine.ts';
 import { type Settings, settingValue } from '../../base/engine/settings.ts';
+import { translatable } from '../../base/translations/t.ts';
 import { roundTripUs } from '../../diagrams/regions/round-trips.ts';
 import type { Frame, Setting } from '../../generated/engine.ts';
 
@@ -21,6 +22,7 @@ export interface Layout {
 export const MAX_REGIONS = 5;
 export const MAX_SERVERS = 9;
 
+const TITLE = translatable('A cluster across regions');
 /** One way, between two machines of a data centre. */
 const WITHIN_REGION = '200us..300us';
 /** How far a message's latency can differ from the median. */
@@ -98,6 +100,7 @@ export function newClusterText(layout: Layout, settings: Settings): string {
   const hasClients = layout.regions.some(({ clients }) => clients > 0);
   return [
     'raft 1',
+    `title ${TITLE}`,
     ...layoutLines(layout),
     ...settingLines([...settings, ...longerTimeouts(layout, settings)]),
     'set contact nearest',

@@ -6,6 +6,7 @@ import { settingValue } from '../../base/engine/settings.ts';
 import type { Command, Frame } from '../../generated/engine.ts';
 import { leadersOf, reachedBy } from '../../run/explain/quorum.ts';
 import { serverFor, writeSettings } from '../../run/scenario/direct-write.ts';
+import { regionOf } from '../../run/scenario/regions.ts';
 
 /** Gives the commands through `give`. With `isPaused`, the run advances until the leaders have a write in their logs. */
 export function requestDirectly(
@@ -42,8 +43,9 @@ const hasUnsentEntry = (frame: Frame): boolean =>
   settingValue(frame.settings, 'storage') === 'write-first' &&
   leadersOf(frame).some(({ lastIndex, syncedIndex }) => lastIndex > syncedIndex);
 
-/** Otherwise `deliver` would cross a cut, release a held request, or apply to a later one. */
+/** Otherwise `deliver` would cross a cut or the distance to another region, release a held request, or apply to a later one. */
 function canSendNow(client: string, server: string, frame: Frame): boolean {
+  if (regionOf(client, frame) !== regionOf(server, frame)) return false;
   const isBusy = frame.clients.some(({ id, current }) => id === client && current !== null);
   if (isBusy && settingValue(frame.settings, 'client-window') === 1) return false;
   if (frame.messages.some(({ from, heldUs }) => from === client && heldUs !== null)) return false;

@@ -4,7 +4,7 @@ import type { Command, Frame } from '../../generated/engine.ts';
 import { serverName } from '../../run/explain/format.ts';
 import { HEAL, partition } from '../../run/scenario/commands.ts';
 import { inOrder } from '../../run/scenario/partition.ts';
-import { grow } from '../../run/scenario/regions.ts';
+import { grow, regionOf } from '../../run/scenario/regions.ts';
 import { isServerId, namesIn, type Rename, renamed } from './names.ts';
 import type { StopReason } from './obstacles.ts';
 import type { MovePosition } from './position.ts';
@@ -214,8 +214,9 @@ class MoveRewriter {
       ? clientFor(request.client, via, this.#now)
       : { client: request.client, setup: [] };
     for (const command of setup) this.#add(command);
-    // `deliver` would cross a cut link.
-    if (isInstant && !this.#now.cuts.some(({ from, to }) => from === client && to === via))
+    // `deliver` would cross a cut link, or the distance to another region.
+    const isNear = regionOf(client, this.#now) === regionOf(via, this.#now);
+    if (isInstant && isNear && !this.#now.cuts.some(({ from, to }) => from === client && to === via))
       this.#add({ type: 'plan', handling: 'deliver', kind: 'Request', from: client, to: via });
     this.#add({ ...request, client, via });
   }

@@ -23,7 +23,7 @@ export function withRegions(
 }
 
 /** In a larger cluster, similar servers are drawn as one. A figure has the layer `map` instead. */
-function hasRegions(state: State, { regions }: Scenario, { servers }: Frame): boolean {
+export function hasRegions(state: State, { regions }: Scenario, { servers }: Frame): boolean {
   if (regions.length < 2 || servers.length > ONE_BY_ONE) return false;
   const { layout } = screenOf(state);
   return layout !== 'figure' && layout !== 'file' && !state.scene.pictures;

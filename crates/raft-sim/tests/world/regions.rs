@@ -8,7 +8,7 @@ const START: &str = "servers 3\nclients 1\nregion west S1 S2\nregion east S3 C1\
 #[test]
 fn a_client_begins_each_operation_at_its_nearest_server() {
     let run = run(&format!(
-        "{START}set contact nearest\n@500ms C1 put x=1\n@900ms C1 put x=2\n@1500ms end"
+        "set contact nearest\n{START}@500ms C1 put x=1\n@900ms C1 put x=2\n@1500ms end"
     ));
     let asked: Vec<u32> = run.requests(1).iter().map(|(_, server)| *server).collect();
     assert_eq!(asked, [3, 1, 3, 1]);

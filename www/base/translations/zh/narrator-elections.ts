@@ -86,7 +86,7 @@ export const NARRATED_ELECTIONS = {
   '# still think they are leaders': '# 都仍以为自己是 Leader',
   '# is the leader in term #': '# 是任期 # 的 Leader',
   '# have the same log': '# 的日志完全一致',
-  'with # down, #': '# 整体宕机，#',
+  'with # down, #': '在#整体宕机后，#',
   '# are still a majority': '# 仍构成多数派',
   // summary.ts
   '# is waiting for its disk': '# 在等待磁盘',

@@ -2,6 +2,7 @@
 
 export const REGION_LABELS = {
   '# in # regions': '#，# 个地域',
+  'A cluster across regions': '跨地域的集群',
   'Or place the servers in regions': '或者把节点放到不同地域',
   'Three zones': '三个可用区',
   'Two data centres': '两个数据中心',

@@ -9,6 +9,7 @@ import { drawerOf } from '../../scene/screen.ts';
 import { isTerse, offersFlow } from '../../state/flow.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import { gridClasses } from '../../state/page-shape.ts';
+import { hasRegions } from '../../state/regions.ts';
 import { hasTask } from '../../state/slots.ts';
 import { hasCard } from '../../state/state.ts';
 import { gridSheet } from '../../style/sheets.ts';
@@ -19,6 +20,7 @@ import type { PageProps } from '../card.ts';
 import { DRAWER } from '../drawer/load.ts';
 import { openCard, openWithoutRule, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
+import { viewSlots } from '../slots.ts';
 import type { GridPlan } from './grid-plan.ts';
 import { gridSizes, leastLogsHeight } from './grid-sizes.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
@@ -31,12 +33,18 @@ gridSheet.replaceSync(gridStyles + wideStyles);
 /** The attributes by which the style sheet follows a plan. */
 export function gridAttributes({ viewModel, state }: PageProps, plan: GridPlan): GridAttributes {
   const { detail, view, analysis, hasList, hasColumn } = plan;
+  // Until the map has loaded, another arrangement of the servers would flash up.
+  const awaitsRegions =
+    !viewModel.ui.regions &&
+    viewSlots.regions.failures === 0 &&
+    hasRegions(state, viewModel.scenario, viewModel.frame);
   return {
     look: classes(
       `${gridClasses(state.page)} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'}`,
       (hasColumn || detail !== null) && 'with-column',
       hasList && 'with-list',
       viewModel.ui.regions && 'with-regions',
+      awaitsRegions && 'awaits-regions',
       isTerse(viewModel, state) && 'terse',
       showsOnlyOpening(viewModel, state) && 'opening',
       drawerOf(state) !== 'none' && 'with-drawer',

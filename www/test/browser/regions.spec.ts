@@ -1,0 +1,143 @@
+// A cluster across regions: choosing a layout, sharing it, and how it looks.
+
+import type { Locator, Page } from '@playwright/test';
+import { newClusterText } from '../../features/regions/layout-text.ts';
+import { startEngine } from '../engine.ts';
+import { randomLayout, stageLink } from '../random-layouts.ts';
+import { collisions } from './collisions.ts';
+import { hosts } from './hosts.ts';
+import {
+  accessibilityProblems,
+  expect,
+  freshTest,
+  inTurn,
+  leader,
+  openEditor,
+  openText,
+  rendered,
+  sample,
+  test,
+} from './page.ts';
+
+const [LAPTOP, PHONE] = [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+];
+
+const stageOf = (scenario: string) => `./?scenario=${scenario}&view=stage&flow=0`;
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const titles = (within: Page | Locator) => within.locator('.region-card .title');
+
+freshTest('a ready-made layout takes two clicks, and the map loads only then', async ({ page }) => {
+  const coasts: string[] = [];
+  page.on('response', async (response) => {
+    const text = await response.text().catch(() => '');
+    if (text.includes('johannesburg')) coasts.push(response.url());
+  });
+  await page.goto(stageOf('leader-crash'));
+  await page.getByRole('button', { name: '5 servers' }).click();
+  expect(coasts).toEqual([]);
+  await button(page, 'Around the world').click();
+  await expect(titles(page)).toHaveText(['Virginia', 'Frankfurt', 'Tokyo']);
+  await expect(page.locator('.distance text')).toHaveText(['95 ms', '172 ms', '235 ms']);
+  await expect(page.locator('.coast')).toBeVisible();
+  expect(coasts).not.toEqual([]);
+});
+
+test('three cities take six clicks, and a reload, a link, an image and an embed show them', async ({
+  page,
+}) => {
+  const cities = ['São Paulo', 'London', 'Singapore'];
+  await page.goto(stageOf('leader-crash'));
+  await page.getByRole('button', { name: '5 servers' }).click();
+  for (const name of ['Your own…', ...cities, 'Start this cluster']) await button(page, name).click();
+  await expect(titles(page)).toHaveText(cities);
+  await expect(page).toHaveURL(/sao-paulo/);
+  await page.reload();
+  await expect(titles(page)).toHaveText(cities);
+
+  await button(page, 'Share').click();
+  const dialog = page.getByRole('dialog');
+  const toCopy = page.getByRole('textbox', { name: 'Text to copy' });
+  await expect(toCopy).toHaveValue(/^http/);
+  const link = await toCopy.inputValue();
+  await dialog.getByRole('button', { name: 'Image', exact: true }).click();
+  const image = await dialog
+    .locator('.share-image img')
+    .evaluate(async ({ src }: HTMLImageElement) => (await fetch(src)).text());
+  expect(image).toMatch(/>São Paulo<.*>London<.*>Singapore</s);
+  await dialog.getByRole('button', { name: 'Embed', exact: true }).click();
+  await expect(toCopy).toHaveValue(/<iframe|<raft-playground/);
+  const site = await hosts();
+  const embed = (await toCopy.inputValue()).replaceAll(new URL('./', link).href, site.home);
+
+  await page.goto(link);
+  await expect(titles(page)).toHaveText(cities);
+  await page.goto(site.post(embed));
+  await expect(
+    titles(embed.includes('<iframe') ? page.frameLocator('iframe').locator('body') : page),
+  ).toHaveText(cities);
+  site.close();
+});
+
+test('the keyboard chooses a region and loses it, and a screen reader hears its round trips', async ({
+  page,
+}) => {
+  await page.goto(`${stageOf('around-the-world')}&at=900ms`);
+  await page.getByRole('button', { name: /^Tokyo, Virginia: 172\sms, Frankfurt: 235\sms$/ }).press('Enter');
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    expect(await accessibilityProblems(page)).toEqual([]);
+  }
+  await button(page, 'Lose Tokyo').press('Enter');
+  await expect(page.getByRole('button', { name: /^Tokyo, down/ })).toBeVisible();
+});
+
+test('a wrong round trip gets an error at its field, also in Chinese', async ({ page }) => {
+  await page.goto(`${stageOf('two-data-centres')}&panel=regions&lang=zh`);
+  const field = page.getByRole('textbox', { name: '法兰克福 – 都柏林' });
+  await field.fill('fast');
+  await field.press('Enter');
+  await expect(field).toHaveAccessibleDescription('请输入 0.1 到 2000 ms 之间的往返时间。');
+  await expect(field).toBeFocused();
+  await expect(page.locator('.distance text')).toHaveText(['28 ms']);
+  expect(await accessibilityProblems(page)).toEqual([]);
+});
+
+test('the editor inserts the latencies between known cities', async ({ page }) => {
+  await openText(page, 'raft 1\nservers 2\nregion paris S1\nregion tokyo S2\n');
+  const editor = await openEditor(page);
+  await editor.press('ControlOrMeta+End');
+  await editor.pressSequentially('set lat');
+  await page.getByRole('option', { name: /between the cities/ }).click();
+  await expect(editor).toContainText('set latency paris<->tokyo 112.9ms..115.1ms');
+});
+
+const SEEDS = Array.from({ length: 200 }, (_, i) => i + 1);
+
+for (const [n, seed] of sample(SEEDS, 34).entries())
+  test(`nothing covers text in the layout of seed ${seed}`, async ({ page }) => {
+    await startEngine();
+    const { layout, titles: names } = randomLayout(seed);
+    const text = newClusterText(layout, []);
+    const [, first = ''] = /^region \S+ (.+)/m.exec(text) ?? [];
+    const others = text.match(/(?<=^region .*)\b[SC]\d/gm)?.filter((id) => !first.includes(id)) ?? [];
+    const split = `@3000ms partition ${first} | ${others.join(' ')}\n@3100ms timeout ${others.find((id) => id[0] === 'S')}`;
+    const named = Object.entries(names)
+      .map((pair) => pair.join('='))
+      .join(',');
+    const link = `./${stageLink(text + split)}${named && `/clientnames=${encodeURIComponent(named)}`}/play=0`;
+    for (const size of inTurn([LAPTOP, PHONE], n)) {
+      await page.setViewportSize(size);
+      await page.goto('about:blank');
+      await page.goto(`${link}/at=2900ms`);
+      await expect(leader(page)).toBeVisible();
+      await expect(titles(page)).toHaveCount(layout.regions.length);
+      // A cluster at rest, a partition, and an election on one of its sides.
+      for (const atMs of [2900, 3050, 3130]) {
+        await page.evaluate((ms) => document.querySelector('raft-playground')?.seek(ms), atMs);
+        await rendered(page);
+        expect.soft(await collisions(page), `${size.width} px at ${atMs} ms: ${link}`).toEqual([]);
+      }
+    }
+  });
