@@ -31,6 +31,7 @@ export async function cityCompletions({ state, pos }: CompletionContext): Promis
   const option = {
     label: 'set latency between the cities',
     apply: lines.join('\n'),
+    boost: 99,
     detail: lines.length === 1 ? '1 line' : `${lines.length} lines`,
     description: 'Half of the median round trips that Microsoft has published for Azure (July 2026).',
   };

@@ -23,6 +23,8 @@ export interface RegionsLayout extends ClusterLayout {
 const ROW_LENGTHS = [3, 5, 2];
 /** Cards that cover more of the map than this share would leave little of it to see, and no way for the messages. */
 const FULLEST = 0.45;
+/** The servers get smaller if that keeps the cards within this share. */
+const AIRY = 0.27;
 
 /** A zone for each region, and an untitled one for those who have none. */
 export function regionZones(frame: Frame, titleOf: (region: string) => string): Zone[] {
@@ -80,20 +82,23 @@ function search(zones: readonly Zone[], given: Size, looks: readonly ServerLayou
         : null;
     const inRows = (cards: readonly Card[]) => placeInRows(cards, size);
     const spread = (cards: readonly Card[]) =>
-      isRoomy(cards, size) ? placeNear(cards, zigzag(cards, size), size, false) : null;
+      shareOf(cards, size) <= FULLEST ? placeNear(cards, zigzag(cards, size), size, false) : null;
+    const onMap = (most: number) =>
+      map &&
+      firstThatFits(zones, labelled, size, map, (cards) =>
+        shareOf(cards, size) <= most ? placeNear(cards, map.pins, size, true) : null,
+      );
     const found =
-      (map &&
-        firstThatFits(zones, labelled, size, map, (cards) =>
-          isRoomy(cards, size) ? placeNear(cards, map.pins, size, true) : null,
-        )) ??
+      onMap(AIRY) ??
+      onMap(FULLEST) ??
       firstThatFits(zones, labelled, size, null, spread) ??
       firstThatFits(zones, looks, size, null, inRows);
     if (found) return found;
   }
 }
 
-const isRoomy = (cards: readonly Size[], area: Size): boolean =>
-  cards.reduce((sum, { width, height }) => sum + width * height, 0) <= FULLEST * area.width * area.height;
+const shareOf = (cards: readonly Size[], area: Size): number =>
+  cards.reduce((sum, { width, height }) => sum + width * height, 0) / (area.width * area.height);
 
 /** From left to right. Every other card stands higher, so that no link has to cross one. */
 const zigzag = ({ length }: readonly Card[], { width, height }: Size): Point[] =>

@@ -21,7 +21,8 @@ import {
   pairKey,
   roundTripField,
 } from './draft.ts';
-import { layoutIn, longerTimeouts, MAX_REGIONS, MAX_SERVERS } from './layout-text.ts';
+import { MAX_REGIONS, MAX_SERVERS } from './layout-text.ts';
+import { layoutIn, longerTimeouts } from './new-cluster.ts';
 import { startLayout } from './start.ts';
 
 const SOURCE = 'https://learn.microsoft.com/azure/networking/azure-network-latency';

@@ -3,7 +3,8 @@
 import { openSession } from '../../base/engine/engine.ts';
 import { scenarioText } from '../../run/scenario/catalog.ts';
 import type { PageProps } from '../../stage/panels/card.ts';
-import { type Layout, layoutIn, newClusterText } from './layout-text.ts';
+import type { Layout } from './layout-text.ts';
+import { layoutIn, newClusterText } from './new-cluster.ts';
 
 /** `titles` are for the regions whose names in the scenario are not what the user typed. */
 export function startLayout(

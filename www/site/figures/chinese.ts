@@ -225,6 +225,7 @@ export const FIGURE_LABELS: Readonly<Record<string, string>> = {
   'The nearest majority': '最近的多数派',
   'A write waits for the nearest majority, and not for the furthest server.':
     '写入只等最近的多数派，不用等最远的节点。',
-  'All are up': '全部在线',
-  'Frankfurt is down': '法兰克福宕机',
+  'Lose Frankfurt, and write': '让法兰克福宕机，再写入',
+  'Frankfurt has answered, so x=1 is written. Tokyo’s answer is still on its way.':
+    '法兰克福已回复，x=1 写入完成。东京的回复还在路上。',
 };

@@ -48,8 +48,8 @@ function measure(host: HTMLElement): string[] {
   const all = [...(host.shadowRoot?.querySelectorAll('*') ?? [])].filter(
     (element) =>
       element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-      // The line through a removed entry is meant to cross its text.
-      !element.closest('.visually-hidden, .removed > .strike'),
+      // The line through a removed entry is meant to cross its text, and a map is the ground of the whole picture.
+      !element.closest('.visually-hidden, .removed > .strike, .coast'),
   );
   const ruler = new OffscreenCanvas(800, 40).getContext('2d', {
     willReadFrequently: true,

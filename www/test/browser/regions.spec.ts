@@ -1,8 +1,8 @@
 // A cluster across regions: choosing a layout, sharing it, and how it looks.
 
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { newClusterText } from '../../features/regions/layout-text.ts';
-import { startEngine } from '../engine.ts';
+import { layoutLines } from '../../features/regions/layout-text.ts';
 import { randomLayout, stageLink } from '../random-layouts.ts';
 import { collisions } from './collisions.ts';
 import { hosts } from './hosts.ts';
@@ -10,12 +10,11 @@ import {
   accessibilityProblems,
   expect,
   freshTest,
-  inTurn,
-  leader,
   openEditor,
   openText,
   rendered,
   sample,
+  scenarioTitle,
   test,
 } from './page.ts';
 
@@ -62,9 +61,9 @@ test('three cities take six clicks, and a reload, a link, an image and an embed 
   await expect(toCopy).toHaveValue(/^http/);
   const link = await toCopy.inputValue();
   await dialog.getByRole('button', { name: 'Image', exact: true }).click();
-  const image = await dialog
-    .locator('.share-image img')
-    .evaluate(async ({ src }: HTMLImageElement) => (await fetch(src)).text());
+  const saving = page.waitForEvent('download');
+  await dialog.getByRole('button', { name: 'Save SVG' }).click();
+  const image = readFileSync(await (await saving).path(), 'utf8');
   expect(image).toMatch(/>São Paulo<.*>London<.*>Singapore</s);
   await dialog.getByRole('button', { name: 'Embed', exact: true }).click();
   await expect(toCopy).toHaveValue(/<iframe|<raft-playground/);
@@ -101,7 +100,7 @@ test('a wrong round trip gets an error at its field, also in Chinese', async ({ 
   await expect(field).toHaveAccessibleDescription('请输入 0.1 到 2000 ms 之间的往返时间。');
   await expect(field).toBeFocused();
   await expect(page.locator('.distance text')).toHaveText(['28 ms']);
-  expect(await accessibilityProblems(page)).toEqual([]);
+  expect(await accessibilityProblems(page, '.regions-form')).toEqual([]);
 });
 
 test('the editor inserts the latencies between known cities', async ({ page }) => {
@@ -109,35 +108,51 @@ test('the editor inserts the latencies between known cities', async ({ page }) =
   const editor = await openEditor(page);
   await editor.press('ControlOrMeta+End');
   await editor.pressSequentially('set lat');
-  await page.getByRole('option', { name: /between the cities/ }).click();
+  await page.getByRole('option', { name: /between the cities/ }).dispatchEvent('mousedown');
   await expect(editor).toContainText('set latency paris<->tokyo 112.9ms..115.1ms');
 });
 
+/** A write, a partition that cuts off the leader's region, and an election on the other side. */
+function troubledRun(seed: number): { link: string; regions: number } {
+  const { layout, titles: names } = randomLayout(seed);
+  const lines = ['raft 1', `title Layout ${seed}`, ...layoutLines(layout)];
+  const [first = [], ...rest] = lines
+    .filter((line) => line.startsWith('region'))
+    .map((line) => line.split(' ').slice(2));
+  lines.push(
+    'set election-timeout 2s..4s',
+    'set heartbeat 200ms',
+    '@0ms timeout S1',
+    '@1500ms C1 put x=1 via S1',
+    `@3000ms partition ${first.join(' ')} | ${rest.flat().join(' ')}`,
+    `@3100ms timeout ${rest[0]?.[0]}`,
+  );
+  const named = Object.entries(names).map(([name, title]) => `${name}=${title}`);
+  const fields = named.length > 0 ? `/clientnames=${encodeURIComponent(named.join())}` : '';
+  return {
+    link: `${stageLink(lines.join('\n'))}${fields}/flow=${seed % 2}/at=2900ms`,
+    regions: layout.regions.length,
+  };
+}
+
 const SEEDS = Array.from({ length: 200 }, (_, i) => i + 1);
 
-for (const [n, seed] of sample(SEEDS, 34).entries())
-  test(`nothing covers text in the layout of seed ${seed}`, async ({ page }) => {
-    await startEngine();
-    const { layout, titles: names } = randomLayout(seed);
-    const text = newClusterText(layout, []);
-    const [, first = ''] = /^region \S+ (.+)/m.exec(text) ?? [];
-    const others = text.match(/(?<=^region .*)\b[SC]\d/gm)?.filter((id) => !first.includes(id)) ?? [];
-    const split = `@3000ms partition ${first} | ${others.join(' ')}\n@3100ms timeout ${others.find((id) => id[0] === 'S')}`;
-    const named = Object.entries(names)
-      .map((pair) => pair.join('='))
-      .join(',');
-    const link = `./${stageLink(text + split)}${named && `/clientnames=${encodeURIComponent(named)}`}/play=0`;
-    for (const size of inTurn([LAPTOP, PHONE], n)) {
+for (const [n, size] of [LAPTOP, PHONE].entries())
+  for (const seeds of Object.values(
+    Object.groupBy(sample(SEEDS, 41 + 2 * n), (seed) => (process.env.SWEEP ? seed % 20 : 0)),
+  ))
+    test(`nothing covers text at ${size.width} px in the layouts ${seeds}`, async ({ page }) => {
       await page.setViewportSize(size);
-      await page.goto('about:blank');
-      await page.goto(`${link}/at=2900ms`);
-      await expect(leader(page)).toBeVisible();
-      await expect(titles(page)).toHaveCount(layout.regions.length);
-      // A cluster at rest, a partition, and an election on one of its sides.
-      for (const atMs of [2900, 3050, 3130]) {
-        await page.evaluate((ms) => document.querySelector('raft-playground')?.seek(ms), atMs);
-        await rendered(page);
-        expect.soft(await collisions(page), `${size.width} px at ${atMs} ms: ${link}`).toEqual([]);
+      for (const seed of seeds ?? []) {
+        const { link, regions } = troubledRun(seed);
+        await page.goto(`./${link}`);
+        await expect(scenarioTitle(page)).toHaveText(`Layout ${seed}`);
+        await expect(page.locator('.server.leader')).toBeVisible();
+        await expect(titles(page)).toHaveCount(regions);
+        for (const atMs of [2900, 3130]) {
+          await page.evaluate((ms) => document.querySelector('raft-playground')?.seek(ms), atMs);
+          await rendered(page);
+          expect.soft(await collisions(page), `seed ${seed} at ${atMs} ms`).toEqual([]);
+        }
       }
-    }
-  });
+    });

@@ -6,7 +6,8 @@ import { CITIES, roundTripMs } from '../../../../diagrams/regions/cities.ts';
 import { croppedMap } from '../../../../diagrams/regions/map.ts';
 import { missingLatencies } from '../../../../features/regions/city-lines.ts';
 import { type Draft, layoutOf, mistakesIn } from '../../../../features/regions/draft.ts';
-import { newClusterText, pairsOf } from '../../../../features/regions/layout-text.ts';
+import { pairsOf } from '../../../../features/regions/layout-text.ts';
+import { newClusterText } from '../../../../features/regions/new-cluster.ts';
 import { startEngine } from '../../../engine.ts';
 
 beforeAll(startEngine);

@@ -4,7 +4,7 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { endsOf } from '../../../../diagrams/trace-queries/excerpt.ts';
-import { newClusterText } from '../../../../features/regions/layout-text.ts';
+import { newClusterText } from '../../../../features/regions/new-cluster.ts';
 import { loadPage } from '../../../drawn-page.ts';
 import { randomLayout, stageLink } from '../../../random-layouts.ts';
 import { picker, sample } from '../../../sample.ts';
