@@ -6,15 +6,15 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { etcdArguments, freeAddress } from './local-servers.mjs';
 
 /**
- * @typedef {{ name: string, directory: string, peer: string, client: string }} Member `peer` and `client` are host:port.
+ * @typedef {import('./local-servers.mjs').Member} Member
  * @typedef {object} System
  * @property {(member: Member) => string[]} configure returns the arguments of the program
  * @property {(member: Member) => Promise<void>} [afterStart]
@@ -25,7 +25,12 @@ import { parseArgs } from 'node:util';
 
 /** @type {Record<string, System>} */
 const SYSTEMS = {
-  etcd: { configure: configureEtcd, elected: 'became leader at term', settleMs: 2000, periodMs: 100 },
+  etcd: {
+    configure: (member) => etcdArguments(member, members),
+    elected: 'became leader at term',
+    settleMs: 2000,
+    periodMs: 100,
+  },
   // A restarted Vault begins with a longer election timeout.
   vault: {
     configure: configureVault,
@@ -103,14 +108,6 @@ function fail(message) {
   process.exit(1);
 }
 
-async function freeAddress() {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
-  server.close();
-  return `127.0.0.1:${port}`;
-}
-
 /** @param {Member} member */
 async function start(member) {
   mkdirSync(member.directory, { recursive: true, mode: 0o700 });
@@ -132,21 +129,6 @@ async function start(member) {
 
 function nextElection() {
   return once(cluster, 'elected', { signal: AbortSignal.timeout(TIMEOUT_MS) });
-}
-
-/** @param {Member} member */
-function configureEtcd(member) {
-  const flags = {
-    name: member.name,
-    'data-dir': member.directory,
-    'listen-peer-urls': `http://${member.peer}`,
-    'initial-advertise-peer-urls': `http://${member.peer}`,
-    'listen-client-urls': `http://${member.client}`,
-    'advertise-client-urls': `http://${member.client}`,
-    'initial-cluster': members.map(({ name, peer }) => `${name}=http://${peer}`).join(','),
-    'pre-vote': true,
-  };
-  return Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
 }
 
 /** @param {Member} member */

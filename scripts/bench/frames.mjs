@@ -13,6 +13,7 @@
 // `--stage`             measures the load of the playing stage instead, for 10 s, also after a simulated hour
 // `--drawer`            measures the load of the stage with the space-time diagram instead, for 5 and 101 servers at 1/10× and 1×
 // `--map`               compares the load of the stage with and without a map instead. It takes the options of `--stage`
+// `--placement`         measures how soon *Compare reads* has its tables for regions instead
 // `--flow`              compares a new row of the message flow after one and after ten simulated minutes instead
 // `--variations`        measures switching between variations, their memory, and actions after ten minutes of load instead
 // `--against DIR`       with `--stage`, `--drawer` or `--editor`: compares with the site of another build
@@ -27,6 +28,7 @@ import { requireBrowser } from '../tasks/browser.mjs';
 import { serve } from '../tasks/server.mjs';
 import { measureEditor, measureMoves, measureVerdicts } from './editor-load.mjs';
 import { measureFlow } from './flow-load.mjs';
+import { measurePlacement } from './placement-load.mjs';
 import { measureReruns } from './rerun-load.mjs';
 import { measureDrawerLoad, measureMapLoad, measureStageLoad, useSteadyFrames } from './stage-load.mjs';
 import { measureVariations } from './variation-load.mjs';
@@ -42,6 +44,7 @@ const { values: options } = parseArgs({
     stage: { type: 'boolean' },
     drawer: { type: 'boolean' },
     map: { type: 'boolean' },
+    placement: { type: 'boolean' },
     flow: { type: 'boolean' },
     variations: { type: 'boolean' },
     against: { type: 'string' },
@@ -99,7 +102,15 @@ const browser = await chromium.launch({
   chromiumSandbox: process.getuid?.() !== 0,
   args: ['--disable-gpu'],
 });
-if (options.rerun || options.editor || options['what-if'] || options.flow || options.variations) {
+if (
+  options.rerun ||
+  options.editor ||
+  options['what-if'] ||
+  options.flow ||
+  options.variations ||
+  options.placement
+) {
+  if (options.placement) await measurePlacement(browser, address, Number(options.rounds));
   if (options.variations) await measureVariations(browser, address);
   if (options.flow) await measureFlow(browser, address, Number(options.rounds));
   if (options.rerun) await measureReruns(browser, address);

@@ -154,6 +154,8 @@ const OFFLINE_STAGE = [
   'features/reads/latencies.ts',
   'features/reads/comparison.ts',
   'features/regions/views.ts',
+  'features/placement/views.ts',
+  'features/figures/pictures/on-demand/placement.ts',
   'stage/controller/replays.ts',
   'stage/controller/move-by-move.ts',
   'features/puzzles/controller/',

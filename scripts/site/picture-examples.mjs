@@ -131,6 +131,10 @@ const EXAMPLES = {
   'sequence numbers': [ONE_WRITE, 'A sequence diagram with numbered messages'],
   'space-time': [TIMED_WRITE, 'The messages of an election and a write, on a time axis'],
   analysis: [ISOLATED, 'Four lines about a cluster whose old leader is cut off'],
+  placement: [
+    'servers 3\nclients 2\nregion dublin S1 C1\nregion london S2\nregion frankfurt S3 C2\nset latency 250us\nset latency dublin<->london 6ms\nset latency dublin<->frankfurt 14ms\nset latency london<->frankfurt 8ms',
+    'Two tables: the latencies in two regions, and the outage after the loss of each region',
+  ],
   compare: [
     `#| modes: leader-local read-index\n${ISOLATED}`,
     'The answers of two read modes, from a leader that is cut off',

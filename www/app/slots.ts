@@ -32,6 +32,7 @@ viewSlots.textEditor = new Lazy(() => import('./text-editor/editor.ts'));
 viewSlots.search = new Lazy(() => import('./find.ts'));
 viewSlots.task = PUZZLE_VIEWS;
 viewSlots.regions = styled(() => import('../features/regions/views.ts'));
+viewSlots.placement = styled(() => import('../features/placement/views.ts'));
 viewSlots.trials = READ_VIEWS;
 viewSlots.aboveStage = sharedAnswer;
 viewSlots.nextChapter = ({ eveningPlace }: AppState) => eveningPlace;

@@ -12,6 +12,7 @@ export const PICTURE_WORDS = {
   "space-time": {"layers":[],"time":"window"},
   "analysis": {"layers":[],"time":"moment","hasFinePrint":true},
   "compare": {"layers":[],"time":"none","field":"modes"},
+  "placement": {"layers":[],"time":"none"},
   "costs": {"layers":[],"time":"moment","fillsStage":true},
   "reads": {"layers":[],"time":"moment"},
 } as const;

@@ -252,3 +252,23 @@ fn availability_warns_of_a_leader_that_does_not_work() {
         assert_eq!(warnings(fault), "", "{fault}");
     }
 }
+
+#[test]
+fn a_measure_of_the_whole_run_begins_where_the_run_goes_wrong() {
+    let begins = |text: &str| sweep(text).run(0, 0).expect("a short run").samples[0].at;
+    let outages = "@0ms timeout S1\n@1s crash S1\n@2s crash S2 S3\n@4s restart S2\n@6s end";
+    for measure in ["availability", "elections", "lost-writes"] {
+        assert_eq!(
+            begins(&format!("measure {measure}\n{outages}")),
+            WorldTime(2_000_000),
+            "{measure}"
+        );
+    }
+    assert_eq!(
+        begins("measure availability\n@0ms timeout S1\n@1s end"),
+        WorldTime(0)
+    );
+    let stale = "measure stale-reads\nset latency 10ms\n@0ms timeout S1\n@200ms partition S5 | S1 S2 S3 S4\n\
+                 @200ms C1 put x=1 via S1\n@500ms C1 get x stale via S5\n@700ms C1 get x stale via S5\n@1s end";
+    assert_eq!(begins(stale), WorldTime(520_000));
+}

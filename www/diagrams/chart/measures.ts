@@ -50,7 +50,12 @@ const MEASURES: Readonly<Record<(typeof NAMES)[number], Measure>> = {
   },
   'bytes-per-commit': cost('bytes', 'bytes per commit', 'Bytes per committed entry'),
   throughput: gain('per-second', 'operations per second', 'Successful operations per second', 1000),
-  availability: gain('share', 'availability', 'Percentage of time with a leader', 10_000),
+  availability: gain(
+    'share',
+    'uptime of the leader',
+    'Percentage of time with a leader (requests can still fail)',
+    10_000,
+  ),
   'stale-reads': cost('count', 'stale reads', 'Stale reads per run'),
   'lost-writes': cost('count', 'lost writes', 'Lost writes per run'),
 };

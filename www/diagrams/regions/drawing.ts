@@ -1,23 +1,17 @@
 // The regions as a layer of the cluster, for the stage and for figures. load.ts loads it.
 
 import type { Frame } from '../../generated/engine.ts';
-import { type ClusterLayer, type ClusterUi, type Styled, translated } from '../appearance.ts';
+import type { ClusterLayer, ClusterUi } from '../appearance.ts';
 import { extraForNames } from '../cluster/client.ts';
 import type { Scene } from '../cluster/scene.ts';
 import { noteCount } from '../cluster/server-labels.ts';
 import type { ServerLayout } from '../cluster/server-room.ts';
 import type { Size } from '../geometry.ts';
-import { cityNamed } from './cities.ts';
 import { placeRegions } from './layer.ts';
 import { layOutRegions, regionZones } from './layout.ts';
+import { regionTitle } from './titles.ts';
 
 export { default as styles } from '../style/regions.css?inline';
-
-/** The name that an author has given a region, or that of its city, or else the one in the scenario. */
-export const regionTitle = (ui: Styled, region: string): string =>
-  ui.appearance?.names.get(region) ??
-  ui.names?.get(region) ??
-  translated(ui, cityNamed(region)?.title ?? region);
 
 /** The first have a line for a server's role, and one for its value. */
 const STEADY: readonly ServerLayout[] = [

@@ -39,16 +39,20 @@ export function placeRegions(scene: Scene): PlacedLayer {
   const focus = focusOf(layout, whole, ui.site);
   const arcs = arcsOf(layout, whole, focus);
   const cards = layout.grounds.map((ground) => cardOf(ground, arcs, focus, scene));
+  const hasChosenCard = layout.grounds.some((ground) => isChosen(ground, ui.site));
   const labels = arcs.flatMap(({ label }) => label ?? []);
   return {
     boxes: [...cards.flatMap(({ texts }) => texts), ...labels],
-    draw: (texts) => svg`<g class="regions-map">
+    draw: (texts) => svg`<g class=${classes('regions-map', hasChosenCard && 'chosen')}>
       ${layout.map ? svg`<path class="coast" d=${layout.map.land()} />` : nothing}
       ${arcs.map((arc) => drawArc(arc, [...texts, ...layout.grounds.map(({ box }) => box)]))}
       ${layout.map?.pins.map((pin, i) => drawPin(pin, (layout.grounds[i] as Ground).box, texts))}
       ${cards.map(({ drawn }) => drawn)}</g>`,
   };
 }
+
+const isChosen = (ground: Ground, site: readonly string[] | null): boolean =>
+  String(site) === String(membersOf(ground));
 
 /** The region that the user has chosen, or else the leader's. */
 function focusOf(
@@ -97,7 +101,7 @@ function drawArc({ path, text, isCut, label }: Arc, covered: readonly Box[]): un
 
 function drawPin(pin: Point, card: Box, texts: readonly Box[]): unknown {
   if (isInBox(pin, card)) return nothing;
-  return svg`<g class="pin"><path d=${lineWithGaps([pin, nearestIn(card, pin)], texts)} /><circle cx=${round(pin.x)} cy=${round(pin.y)} r="2.6" /></g>`;
+  return svg`<g class="pin"><path d=${lineWithGaps([pin, nearestIn(card, pin)], texts)} /><circle cx=${round(pin.x)} cy=${round(pin.y)} r="3.2" /></g>`;
 }
 
 function cardOf(ground: Ground, arcs: readonly Arc[], focus: Ground | undefined, scene: Scene) {
@@ -109,7 +113,13 @@ function cardOf(ground: Ground, arcs: readonly Arc[], focus: Ground | undefined,
     ({ ends }) => ground !== focus && ends.includes(ground) && focus && ends.includes(focus),
   );
   const distance =
-    toFocus && !toFocus.label && !toFocus.isCut ? [labelOf(ui, '# away', toFocus.text), toFocus.text] : [''];
+    toFocus && !toFocus.label && !toFocus.isCut
+      ? [
+          labelOf(ui, '# to #|distance', toFocus.text, focus?.title ?? ''),
+          labelOf(ui, '# away', toFocus.text),
+          toFocus.text,
+        ]
+      : [''];
   const heading = fitted(state.verdicts ?? distance, box.width + 4, 11, true);
   const name = fitted([title], box.width - 6, TITLE.size, true);
   const x = round(box.x + box.width / 2);
@@ -121,10 +131,9 @@ function cardOf(ground: Ground, arcs: readonly Arc[], focus: Ground | undefined,
   const spoken = [title, state.verdicts?.[0], ...distances].filter(Boolean).join(', ');
   const choose =
     region && ui.isOnStage ? dispatching(dispatch, { type: 'siteChosen', names: members }) : nothing;
-  const isChosen = String(ui.site) === String(members);
   return {
     texts: [...lineAt(name, box.y + 15, TITLE.size), ...lineAt(heading, box.y - 4, 11)],
-    drawn: svg`<g class=${classes('region-card', state.look, isChosen && 'selected')} role=${region ? 'button' : nothing} tabindex=${region ? 0 : nothing}
+    drawn: svg`<g class=${classes('region-card', state.look, isChosen(ground, ui.site) && 'selected')} role=${region ? 'button' : nothing} tabindex=${region ? 0 : nothing}
         aria-label=${region ? spoken : nothing} @click=${choose} @keydown=${choose}>
       <rect class="card" x=${round(box.x)} y=${round(box.y)} width=${round(box.width)} height=${round(box.height)} rx="12" />
       ${strays(ground, scene)}
@@ -147,7 +156,9 @@ function stateOf(
   const group = frame.groups?.[side];
   if (!group) return {};
   const { verdicts, isMinority } = censusOf(group, frame, ui);
-  return { ...(isMinority && { look: 'minority' }), verdicts };
+  if (isMinority) return { look: 'minority', verdicts };
+  const isAlone = group.every((id) => servers.includes(id) || !id.startsWith('S'));
+  return { verdicts: isAlone ? verdicts : [labelOf(ui, 'in the majority'), labelOf(ui, 'majority')] };
 }
 
 /** If a partition runs through a region, the servers on a side without a majority are tinted one by one. */

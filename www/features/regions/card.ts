@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../base/translations/t.ts';
-import { regionTitle } from '../../diagrams/regions/drawing.ts';
 import { roundTripText, roundTripUs } from '../../diagrams/regions/round-trips.ts';
+import { regionTitle } from '../../diagrams/regions/titles.ts';
 import type { Command, RegionFrame } from '../../generated/engine.ts';
 import { currentConfiguration, isPartitioned, leaderOf } from '../../run/explain/quorum.ts';
 import { fault, HEAL } from '../../run/scenario/commands.ts';
@@ -43,5 +43,6 @@ export function regionCard(
       ${leader && successor && !region.members.includes(leader) ? button(t('Move the leader to #', title), { type: 'transfer', from: leader, to: successor }) : nothing}
     </div>
     <table class="region-distances"><caption>${t('Round trips')}</caption>${distances}</table>
+    <button type="button" class="link" @click=${() => dispatch({ type: 'stagePanelToggled', panel: 'reads' })}>${t('What clients get in each region')}</button>
     <button type="button" class="link" @click=${() => dispatch({ type: 'stagePanelToggled', panel: 'regions' })}>${t('Change the regions…')}</button>`;
 }

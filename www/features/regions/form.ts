@@ -5,7 +5,7 @@ import { AsyncDirective, directive } from 'lit-html/async-directive.js';
 import { live } from 'lit-html/directives/live.js';
 import { currentLabels, t, withLabels } from '../../base/translations/t.ts';
 import { CITIES } from '../../diagrams/regions/cities.ts';
-import { regionTitle } from '../../diagrams/regions/drawing.ts';
+import { regionTitle } from '../../diagrams/regions/titles.ts';
 import { durationRange } from '../../run/explain/format.ts';
 import type { PageProps } from '../../stage/panels/card.ts';
 import { icons } from '../../stage/panels/icons.ts';

@@ -41,6 +41,9 @@ export function longerTimeouts(layout: Layout, settings: Settings): Setting[] {
   return [
     { name: 'election-timeout', value: { minUs, maxUs: 2 * minUs } },
     { name: 'heartbeat', value: minUs / WIDE_AREA.heartbeats },
+    // A distant client would otherwise give up on a request that is still on its way.
+    { name: 'client-retry', value: 2 * minUs },
+    { name: 'client-timeout', value: 10 * minUs },
   ];
 }
 

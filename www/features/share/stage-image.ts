@@ -4,7 +4,7 @@ import { hasWindow, type Picture } from '../../diagrams/show.ts';
 import { roundAt, timeOfRound } from '../../stage/panels/flow/cards.ts';
 import { figureTextOf } from '../../stage/scene/figure-link.ts';
 import { type StatedScene, writeScene } from '../../stage/scene/scene.ts';
-import { namesForFigure } from '../../stage/state/regions.ts';
+import { hasPlacement, namesForFigure } from '../../stage/state/regions.ts';
 import { slots } from '../../stage/state/slots.ts';
 import { stagePanelOf } from '../../stage/state/state.ts';
 import { type FigureRequest, figureFile, momentSvg } from '../figures/export/figure-files.ts';
@@ -21,7 +21,8 @@ const TABLES: readonly Picture[] = ['reads', 'costs'];
 /** The words of `show` for what is on the screen. */
 function picturesOnStage({ state, viewModel }: ShareProps): readonly Picture[] {
   const { view } = state.scene;
-  if (stagePanelOf(state) === 'reads') return ['cluster', 'compare'];
+  if (stagePanelOf(state) === 'reads')
+    return hasPlacement(state, viewModel) ? ['cluster', 'map', 'placement'] : ['cluster', 'compare'];
   if (view === 'cluster' || view === 'logs' || view === 'space-time') return [view];
   const chosen = (state.scene.pictures ?? slots.guide?.shownPictures(state))?.filter(
     (word) => !TABLES.includes(word),

@@ -58,19 +58,6 @@ export function checkTiming(
   return { ...times, warnings: warnings.filter((warning) => warning !== false) };
 }
 
-/** How long a write takes on average, from the client's request to the answer of this leader. Without a client, until it is committed. */
-export function writeTimeUs(
-  settings: Settings,
-  configuration: ConfigurationFrame,
-  leader: string,
-  client: string | null,
-): number {
-  const network = new Network(settings, configuration);
-  const ways = client === null ? [] : [network.latency(client, leader), network.latency(leader, client)];
-  const [min, max] = sum(network.commitTime(leader), ...ways);
-  return (min + max) / 2;
-}
-
 const sum = (...ranges: readonly Range[]): Range => [
   ranges.reduce((total, [min]) => total + min, 0),
   ranges.reduce((total, [, max]) => total + max, 0),

@@ -69,6 +69,14 @@ export interface RegionViews extends RegionDrawing {
   startReadyMade(props: PageProps, scenario: string): Promise<void>;
 }
 
+/** The numbers that idle copies of a cluster give. */
+export interface PlacementViews {
+  /** Takes the place of *Compare reads*. */
+  panel(props: PageProps): TemplateResult;
+  failoverLine(props: PageProps): unknown;
+  sitesReport(props: PageProps, sites: readonly (readonly string[])[]): unknown;
+}
+
 export interface SearchResults {
   readonly results: readonly Match[];
   /** The words of the query that no text has. */
@@ -87,6 +95,7 @@ export const viewSlots: {
   search: Lazy<{ find(text: string): SearchResults }>;
   task: Lazy<{ readonly VIEWS: TaskViews }>;
   regions: Lazy<RegionViews>;
+  placement: Lazy<PlacementViews>;
   trials?: TrialViews;
   /** Stands between the title row and the picture. `detail` is the card or panel with which it has to share a small page. */
   aboveStage?(props: PageProps, detail: GridPlan['detail']): unknown;
@@ -99,6 +108,7 @@ export const viewSlots: {
   search: MISSING,
   task: MISSING,
   regions: MISSING,
+  placement: MISSING,
 };
 
 /** `undefined` without a task. Its controller has loaded this code before it reports any progress. */

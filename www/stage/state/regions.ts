@@ -2,6 +2,7 @@
 
 import type { Ui } from '../../diagrams/types.ts';
 import { type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
+import { canReplay } from '../moves/run-moves.ts';
 import { screenOf } from '../scene/screen.ts';
 import { slots } from './slots.ts';
 import type { State } from './state.ts';
@@ -28,6 +29,12 @@ export function hasRegions(state: State, { regions }: Scenario, { servers }: Fra
   const { layout } = screenOf(state);
   return layout !== 'figure' && layout !== 'file' && !state.scene.pictures;
 }
+
+/** Whether *Compare reads* and *Timeouts* have numbers for each region. A program has its own read modes. */
+export const hasPlacement = (
+  state: State,
+  { scenario, frame }: { readonly scenario: Scenario; readonly frame: Frame },
+): boolean => hasRegions(state, scenario, frame) && canReplay(scenario);
 
 /** The names that the stage has for the members and the regions, as the field `names` of a figure. */
 export function namesForFigure(

@@ -63,6 +63,7 @@ export const presentSheet = new CSSStyleSheet();
 export const taskSheet = new CSSStyleSheet();
 export const taskPageSheet = new CSSStyleSheet();
 export const puzzleSheet = new CSSStyleSheet();
+export const placementSheet = new CSSStyleSheet();
 export const regionsSheet = new CSSStyleSheet();
 
 const cache = new Map<string, CSSStyleSheet>();
@@ -121,6 +122,7 @@ export const sheets: CSSStyleSheet[] = [
   taskPageSheet,
   puzzleSheet,
   regionsSheet,
+  placementSheet,
   laterSheets.overlays,
 ];
 

@@ -66,11 +66,9 @@ test.describe('on the stage', () => {
       'S4 and S5 are now 80 ms from S1, S2 and S3. Round trip: 160 ms.',
     );
     const report = menu(page).getByRole('status');
-    await expect(report).toContainText(
-      /A write takes about \d+ ms, as before\. With S4 or S5 as leader: about \d+ ms\./,
-    );
-    await expect(report).toContainText('servers wait 1 s to 1.9 s for the leader');
-    await expect(report).toContainText('If S1, S2 and S3 go dark, writes stop');
+    await expect(report.getByRole('row', { name: /^A write/ })).toHaveText(/\d\d\sms/);
+    await expect(report.getByRole('row', { name: /^S4 and S5 no outage/ })).toBeVisible();
+    await expect(report.getByRole('row', { name: /^S1, S2 and S3 the cluster stops/ })).toBeVisible();
     expect(await accessibilityProblems(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await expect(menu(page)).toHaveCount(0);

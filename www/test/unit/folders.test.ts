@@ -13,6 +13,7 @@ const FOLDERS = [
   'stage/',
   'features/regions/',
   'features/reads/',
+  'features/placement/',
   'features/figures/',
   'features/ask/',
   'features/what-if/',

@@ -29,3 +29,10 @@ export const EXPERIMENT_GROUPS: readonly TopicGroup<BuiltIn>[] = groups.map((gro
 }));
 
 export const BUILT_IN: readonly BuiltIn[] = EXPERIMENT_GROUPS.flatMap(({ items }) => items);
+
+/** The line `title` as a sentence. A changed copy of a built-in experiment has none, because its title may no longer be true. */
+export function ownTitle(text: string): string | null {
+  const [, title] = /^\s*title\s+(.+?)\s*$/m.exec(text) ?? [];
+  if (!title || BUILT_IN.some((one) => one.title === title)) return null;
+  return /[.?!。？！]$/.test(title) ? title : `${title}.`;
+}

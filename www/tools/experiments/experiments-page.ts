@@ -20,7 +20,7 @@ import { PageHistory } from '../../stage/shell/history.ts';
 import { readParameters, writeParameters } from '../../stage/shell/parameters.ts';
 import panelSheet from '../../stage/style/panels.css?inline';
 import { sheetOf, sheets } from '../../stage/style/sheets.ts';
-import { BUILT_IN, type BuiltIn } from './catalog.ts';
+import { BUILT_IN, type BuiltIn, ownTitle } from './catalog.ts';
 import { draftOf } from './editor.ts';
 import experimentsSheet from './experiments.css?inline';
 import type { Format } from './files.ts';
@@ -275,7 +275,7 @@ class ExperimentsPage extends Page {
     if (this.#results === null || outcome === undefined) return;
     const stem = this.#chosen?.name ?? 'experiment';
     await save(format, stem, this.#results, outcome.chart, {
-      heading: this.#chosen?.question ?? 'An experiment',
+      heading: this.#chosen?.question ?? ownTitle(this.#results.text) ?? 'An experiment',
       title: outcome.title,
       note: `${whole(this.#results.plan.runs)} runs per case. Made with Raft Playground.${outcome.publication ? ` Thin lines: ${outcome.publication.source}, Diego Ongaro, CC BY 4.0.` : ''}`,
     });

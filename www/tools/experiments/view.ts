@@ -9,7 +9,7 @@ import type { ParseErrorFrame } from '../../generated/engine.ts';
 import { topicOf, topicUrl } from '../../run/scenario/topics.ts';
 import { withCode } from '../../stage/panels/with-code.ts';
 import { opensHere } from '../../stage/shell/history.ts';
-import { type BuiltIn, EXPERIMENT_GROUPS } from './catalog.ts';
+import { type BuiltIn, EXPERIMENT_GROUPS, ownTitle } from './catalog.ts';
 import { type Draft, editor } from './editor.ts';
 import type { Format } from './files.ts';
 import type { Publication } from './published.ts';
@@ -77,9 +77,9 @@ export const experimentsPage = (view: ExperimentsView, actions: ExperimentsActio
     </main>
   </div>`;
 
-const heading = ({ chosen, outcome }: ExperimentsView): TemplateResult => {
+const heading = ({ chosen, draft, outcome }: ExperimentsView): TemplateResult => {
   const runs = outcome === null ? 'Many' : whole(outcome.total);
-  return html`${chosen?.question ?? 'Your own question.'} <span>${runs} runs, one chart.</span>`;
+  return html`${chosen?.question ?? ownTitle(draft.text) ?? 'Your own question.'} <span>${runs} runs, one chart.</span>`;
 };
 
 /** The built-in experiments. A narrow page has a list to choose from instead. */

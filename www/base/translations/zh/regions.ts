@@ -38,3 +38,20 @@ export const REGION_LABELS = {
   'Choose at least two regions.': '请至少选择两个地域。',
   'The regions need 1 to # servers in all, but have #.': '节点总数应为 1 到 # 个，现在是 # 个。',
 };
+
+export const PLACEMENT_LABELS = {
+  'What clients get in each region': '各地域客户端的延迟',
+  'No region has a voter.': '没有哪个地域有投票者。',
+  'The leader’s region': 'Leader 所在的地域',
+  'Choose a number to play its run.': '点击数字即可回放对应的运行。',
+  'Play this run': '回放这次运行',
+  'Simulating…': '正在模拟…',
+  'Compared with a real etcd': '与真实 etcd 的对比',
+  'Copy as Markdown': '复制为 Markdown',
+  'The browser does not allow the page to copy.': '浏览器不允许本页面复制。',
+  'The whole distribution': '完整的分布',
+  'If a site is lost': '如果一个站点宕机',
+  'If # is lost, the others elect no working leader.': '如果 # 宕机，其余节点选不出能工作的 Leader。',
+  'If # is lost, no write commits for # (worst of # runs: #).':
+    '如果 # 宕机，写入会中断 #（# 次运行中最长 #）。',
+};

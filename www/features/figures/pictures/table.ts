@@ -12,6 +12,7 @@ import compare from './on-demand/compare.ts';
 import costs from './on-demand/costs.ts';
 import flow from './on-demand/flow.ts';
 import moves from './on-demand/moves.ts';
+import placement from './on-demand/placement.ts';
 import reads from './on-demand/reads.ts';
 import roles from './on-demand/roles.ts';
 import sequence from './on-demand/sequence.ts';
@@ -31,6 +32,7 @@ export const PICTURES: Readonly<Record<PictureName, PictureDefinition>> = {
   'space-time': spaceTime,
   analysis,
   compare,
+  placement,
   costs,
   reads,
 };

@@ -89,7 +89,8 @@ function* unusedByPictures(scene: Scene, scenario: Scenario): Iterable<FieldMess
   }
   if (!scene.answers && !scene.isPointed) yield* noEffect(['answered'], 'without “answers”');
   if (!scene.isPointed) yield* noEffect(['rule'], 'without “pointed”');
-  if (!pictures.includes('compare')) yield* noEffect(['read'], 'without the picture “compare”');
+  if (!pictures.includes('compare') && !pictures.includes('placement'))
+    yield* noEffect(['read'], 'without the picture “compare”');
   if (!pictures.includes('reads')) yield* noEffect(['stale'], 'without the picture “reads”');
   const hasLogs = pictures.length === 0 || pictures.includes('logs') || pictures.includes('terms');
   if (!hasLogs) yield* noEffect(['index'], 'without the picture “logs” or “terms”');
@@ -108,7 +109,7 @@ function* unusedByPictures(scene: Scene, scenario: Scenario): Iterable<FieldMess
 }
 
 /** The pictures and views that are about the whole cluster, and those that have only servers. */
-const WITHOUT_SERVERS = ['compare', 'reads', 'chart', 'events', 'controls', 'scenario'];
+const WITHOUT_SERVERS = ['compare', 'placement', 'reads', 'chart', 'events', 'controls', 'scenario'];
 const WITHOUT_CLIENTS = [...WITHOUT_SERVERS, 'logs', 'terms', 'roles'];
 
 function* unhidden(scene: Scene, scenario: Scenario): Iterable<FieldMessage> {

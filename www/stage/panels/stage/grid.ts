@@ -43,7 +43,7 @@ export function gridAttributes({ viewModel, state }: PageProps, plan: GridPlan):
       `${gridClasses(state.page)} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'}`,
       (hasColumn || detail !== null) && 'with-column',
       hasList && 'with-list',
-      viewModel.ui.regions && 'with-regions',
+      (viewModel.ui.regions || awaitsRegions) && 'with-regions',
       awaitsRegions && 'awaits-regions',
       isTerse(viewModel, state) && 'terse',
       showsOnlyOpening(viewModel, state) && 'opening',

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { clamp } from '../../../diagrams/geometry.ts';
 import { type RunRows, runRows } from '../../../diagrams/timeline/run-rows.ts';
 import { drawerOf, isFullStage, screenOf } from '../../scene/screen.ts';
+import { hasPlacement } from '../../state/regions.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { laneCount, rowsBelow } from '../bottom-bar.ts';
 import type { PageProps } from '../card.ts';
@@ -29,7 +30,7 @@ export function stagePanel(props: PageProps): OpenPanel | null {
   const hasMessages = state.scene.messagesOf !== null;
   if (panel === null && !hasMessages) return null;
   // A panel stays in the page while the messages hide it, so that the focus can return to it.
-  const content = html`${panel === 'reads' ? viewSlots.trials?.panel(props) : nothing}
+  const content = html`${panel === 'reads' ? readsPanel(props) : nothing}
     ${panel === 'timeouts' ? withPart(PARTS.timeouts, ({ timeoutsPanel }) => timeoutsPanel(props)) : nothing}
     ${panel === 'regions' ? withPart(viewSlots.regions, (views) => views.panel(props)) : nothing}
     ${panel === 'more' ? morePanel(props) : nothing}
@@ -43,6 +44,11 @@ export function stagePanel(props: PageProps): OpenPanel | null {
     drawerOf(state) !== 'timers' &&
     !rowsBelow(props).hasServerLanes;
   return { content, isWide, ...(lacksTimers && { drawBeside: () => timerLanes(props) }) };
+}
+
+function readsPanel(props: PageProps): unknown {
+  if (!hasPlacement(props.state, props.viewModel)) return viewSlots.trials?.panel(props);
+  return withPart(viewSlots.placement, (views) => views.panel(props));
 }
 
 /** The timers need a lane for each server. If the bottom bar has no room for them, they stand beside their sliders. */

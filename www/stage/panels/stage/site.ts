@@ -15,7 +15,8 @@ import { buttonLabel } from '../../../run/explain/verbs.ts';
 import { HEAL, partition, set } from '../../../run/scenario/commands.ts';
 import { entered } from '../../../run/scenario/entered.ts';
 import { leftToRight } from '../../../run/scenario/partition.ts';
-import { siteReport } from '../../../run/scenario/site-report.ts';
+import { divisionReport } from '../../../run/scenario/site-report.ts';
+import { canReplay } from '../../moves/run-moves.ts';
 import { giving } from '../../state/actions.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
 import { toggleName } from '../../state/update.ts';
@@ -108,15 +109,16 @@ function actions(sides: Sides, props: PageProps): TemplateResult {
       ${distance === null ? nothing : button(t('Reset the latency'), set('latency', settingValue(frame.settings, 'latency')))}
     </div>
     ${distanceForm(sides, distance, props)}
-    <div class="report" role="status">${distance === null && !isCutOff ? nothing : report(sides, frame)}</div>`;
+    <div class="report" role="status">${distance === null && !isCutOff ? nothing : report(sides, props)}</div>`;
 }
 
 /** What the distance or the partition means for the cluster. */
-function report({ inside, outside }: Sides, frame: Frame) {
-  const sites = [inside, outside].map((side) => side.filter(isServer));
-  return siteReport(frame, sites).map(
-    ({ text, isWarning }) => html`<p class=${isWarning ? 'warn' : ''}>${text}</p>`,
-  );
+function report({ inside, outside }: Sides, props: PageProps): unknown {
+  const { frame, scenario } = props.viewModel;
+  if (frame.protocol !== 'raft') return nothing;
+  const division = divisionReport(frame);
+  if (division) return html`<p class=${division.isWarning ? 'warn' : ''}>${division.text}</p>`;
+  return canReplay(scenario) ? viewSlots.placement.request()?.sitesReport(props, [inside, outside]) : nothing;
 }
 
 /** A cluster of this width leaves its corners free. */

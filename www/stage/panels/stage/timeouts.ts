@@ -12,8 +12,10 @@ import { nearestStep, sliderSteps } from '../../../run/scenario/slider-steps.ts'
 import { runLike, systemLike, systemPresets } from '../../../run/scenario/system-presets.ts';
 import { choiceCommands, isChosen, TIMEOUT_CHOICES } from '../../../run/scenario/timeout-choices.ts';
 import { isAvailable } from '../../../run/scenario/vocabulary.ts';
+import { hasPlacement } from '../../state/regions.ts';
 import type { PageProps } from '../card.ts';
 import { presetNotes } from '../preset-notes.ts';
+import { viewSlots } from '../slots.ts';
 import { menuChoices, toolsMenu } from '../tools-menu.ts';
 import { choiceButton } from './choice.ts';
 import { panelFrame } from './panel-frame.ts';
@@ -32,6 +34,7 @@ export function timeoutsPanel(props: PageProps): TemplateResult {
   const content = html`<h2>${t('Timeouts')}</h2>
     ${SLIDERS.filter((one) => isAvailable(one, protocol) && !(regions && one.name === 'latency')).map((one) => slider(one, props))}
     ${protocol === 'raft' ? choices(props) : nothing}
+    ${hasPlacement(state, viewModel) ? viewSlots.placement.request()?.failoverLine(props) : nothing}
     <p class="outcome" role="status" aria-live=${state.scene.playing ? 'off' : 'polite'}>${outcome || t('Changes apply from now on.')}</p>`;
   return panelFrame(props, { panel: 'timeouts', label: t('Timeouts'), look: 'timeouts' }, content);
 }

@@ -2,8 +2,11 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import type { Session } from '../../../base/engine/engine.ts';
+import { finish } from '../../../base/engine/sliced.ts';
 import { sitesOf, siteWith } from '../../../diagrams/cluster/sites.ts';
-import { siteReport } from '../../../run/scenario/site-report.ts';
+import { measure, type Question, questionAt, unanswered } from '../../../features/placement/placement.ts';
+import { warningOn } from '../../../features/placement/tables.ts';
+import { divisionReport } from '../../../run/scenario/site-report.ts';
 import { systemPresets } from '../../../run/scenario/system-presets.ts';
 import { distanceCommands, sidesOf } from '../../../stage/panels/stage/site.ts';
 import { ENGINE, linesOf, startEngine } from '../../engine.ts';
@@ -38,14 +41,12 @@ function measuredMs(session: Session): number {
 }
 
 const SITES = [
-  ['S4', 'S5'],
-  ['S1', 'S2', 'S3'],
+  { name: 'far', members: ['S4', 'S5'] },
+  { name: 'near', members: ['S1', 'S2', 'S3', 'C1'] },
 ];
 
-function reportOf(session: Session, sites = SITES) {
-  const frame = session.frame(1, 0);
-  return siteReport(frame, sites);
-}
+const placementOf = (session: Session) =>
+  finish(measure(unanswered(questionAt(session.frame(1, 0), SITES, undefined, ['write']) as Question)));
 
 /** A cluster like etcd whose two sites are 80 ms apart. */
 function twoSites(leader: string): Session {
@@ -53,8 +54,6 @@ function twoSites(leader: string): Session {
   session.give(distanceCommands(sidesOf(['S4', 'S5'], runTo(session, 1_500_000)), 80_000));
   return session;
 }
-
-const numbers = (text = ''): number[] => [...text.matchAll(/([\d.]+) ms/g)].map(([, n]) => Number(n));
 
 test('a client is with the larger part of the servers, unless the reader places one', () => {
   const frame = { ...five, clients: [aClient(1), aClient(2)] };
@@ -97,65 +96,41 @@ test('a distance applies to both directions of all links between the groups, and
   expect(siteWith('S5', session.frame(1, 0))).toEqual(['S5']);
 });
 
-test.each([
-  ['S1', 'as before'],
-  ['S4', 'instead of'],
-])('with %s as leader, a write takes as long as the page says, %s', (leader, comparison) => {
+test.each(['S1', 'S4'])('with %s as leader, a write takes as long as the table says', (leader) => {
   const session = likeEtcd(leader, `via ${leader}`);
-  const before = measuredMs(session);
-  session.give(distanceCommands(sidesOf(['S4', 'S5'], session.frame(1, 0)), 80_000));
-  const [writes, elections] = reportOf(session);
-  expect(writes?.text).toContain(comparison);
-  expect(writes?.text).toContain('via a follower');
-  const [now = 0, other = 0] = numbers(writes?.text);
+  session.give(distanceCommands(sidesOf(['S4', 'S5'], runTo(session, 1_500_000)), 80_000));
+  const said = (placementOf(session).latencies.get('write')?.get('near')?.us ?? 0) / 1000;
   const measured = measuredMs(session);
-  expect(Math.abs(now / measured - 1), `says ${now} ms, takes ${measured} ms`).toBeLessThan(0.15);
-  if (comparison === 'instead of')
-    expect(Math.abs(other / before - 1), `says ${other} ms, took ${before} ms`).toBeLessThan(0.15);
-  expect(elections?.isWarning).toBe(false);
-  expect(session.frame(1, 0).servers.find(({ role }) => role === 'leader')).toMatchObject({
-    id: leader,
-    term: 1,
-  });
+  expect(Math.abs(said / measured - 1), `says ${said} ms, takes ${measured} ms`).toBeLessThan(0.15);
 });
 
 test('the page warns if the round trip is too long for the election timeout', () => {
-  const session = ENGINE.open('raft 1\nservers 3\n@0ms timeout S1\n@1s heal\n');
-  runTo(session, 500_000);
-  session.give(distanceCommands(sidesOf(['S1'], session.frame(1, 0)), 200_000));
-  const [, elections] = reportOf(session, [['S1'], ['S2', 'S3']]);
-  expect(elections?.isWarning).toBe(true);
-  expect(elections?.text).toContain('election timeout');
+  const session = ENGINE.open('raft 1\n@0ms timeout S4\n@1s heal\n');
+  session.give(distanceCommands(sidesOf(['S4', 'S5'], runTo(session, 500_000)), 200_000));
+  expect(warningOn(placementOf(session))).toContain('election timeout');
+  expect(warningOn(placementOf(twoSites('S1')))).toBe('');
 });
 
 test.each([
-  ['S1', 0, 'If S4 and S5 go dark, writes go on with 3 of 5 servers.'],
-  ['S4', 0, 'If S4 and S5 go dark, writes go on after an election with 3 of 5 servers.'],
-  ['S4', 1, 'If S1, S2 and S3 go dark, writes stop: 2 of 5 servers is not a majority.'],
-])('with %s as leader, site %i goes dark as the page says', (leader, site, text) => {
+  ['S1', 'far', true],
+  ['S4', 'far', true],
+  ['S4', 'near', false],
+])('with %s as leader, the %s site goes dark as the table says', (leader, site, goesOn) => {
   const session = twoSites(leader);
-  expect(reportOf(session)[2 + site]?.text).toBe(text);
-  for (const id of SITES[site] ?? []) session.command(`crash ${id}`);
+  const loss = placementOf(session).losses.get(site);
+  expect([loss?.survives, loss?.outage.median.us === 0]).toEqual([goesOn, leader === 'S1']);
+  const members = SITES.find(({ name }) => name === site)?.members ?? [];
+  session.command(`crash ${members.filter((id) => id !== 'C1').join(' ')}`);
   const committedAt = (us: number) => Math.max(...runTo(session, us).servers.map((one) => one.commitIndex));
-  expect(committedAt(8_000_000) < committedAt(10_000_000)).toBe(text.includes('go on'));
+  expect(committedAt(8_000_000) < committedAt(10_000_000)).toBe(goesOn);
 });
 
-test('while the sites are cut off, the page says who can commit, and promises no times', () => {
+test('while the sites are cut off, the page says who can commit', () => {
   const session = twoSites('S4');
+  const said = () => divisionReport(session.frame(1, 0))?.text;
+  expect(said()).toBeUndefined();
   session.command('partition S4 S5 | S1 S2 S3');
-  const said = () =>
-    reportOf(session)
-      .map(({ text }) => text)
-      .join(' ');
-  expect(said()).toMatch(/^Only S1, S2 and S3 reach a majority now\. S4 and S5 cannot commit writes\. If /);
+  expect(said()).toBe('Only S1, S2 and S3 reach a majority now. S4 and S5 cannot commit writes.');
   session.command('crash S1');
   expect(said()).toBe('No server reaches a majority, so no write can be committed.');
-});
-
-test('if a server near the leader is down, a write waits for the other site', () => {
-  const session = twoSites('S1');
-  session.command('crash S2');
-  const [writes, , outage] = reportOf(session);
-  expect(outage?.text).toContain('If S4 and S5 go dark, writes stop');
-  expect(Math.abs((numbers(writes?.text)[0] ?? 0) / measuredMs(session) - 1)).toBeLessThan(0.15);
 });

@@ -13,6 +13,8 @@ pub(super) struct Downtime {
     since: Option<WorldTime>,
     /// The total length of the earlier ones.
     ended: Duration,
+    /// The start and the length of the longest one after the first election.
+    longest: Option<(WorldTime, Duration)>,
 }
 
 impl Downtime {
@@ -25,8 +27,19 @@ impl Downtime {
         if self.topology.working_leader().is_none() {
             self.since.get_or_insert(event.at);
         } else if let Some(since) = self.since.take() {
-            self.ended.0 += (event.at - since).0;
+            let length = event.at - since;
+            if self.ended.0 > 0 && self.longest.is_none_or(|(_, longest)| length > longest) {
+                self.longest = Some((since, length));
+            }
+            self.ended.0 += length.0;
         }
+    }
+
+    /// When the longest outage began, apart from the first election.
+    pub(super) fn worst(&self, end: WorldTime) -> Option<WorldTime> {
+        let open = self.since.map(|since| (since, end - since));
+        let outages = self.longest.into_iter().chain(open);
+        outages.max_by_key(|(_, length)| *length).map(|(since, _)| since)
     }
 
     /// A warning if the cluster was down for much longer than the figures' time without a leader.

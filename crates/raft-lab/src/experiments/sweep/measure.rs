@@ -8,7 +8,7 @@ use raft_scenario::{Measure, Scenario};
 use raft_session::orders::Orders;
 use raft_session::{Figures, LostWrites, OperationStats, RunFigures};
 use raft_sim::World;
-use raft_trace::{Operations, TraceEvent, WorldTime};
+use raft_trace::{Event, Operations, TraceEvent, WorldTime};
 use std::mem::take;
 
 /// One run that is measured. It can pause between any two steps of its world.
@@ -23,6 +23,7 @@ pub struct Measurement {
     latencies: Latencies,
     writes: LostWrites,
     figures: RunFigures,
+    first_stale_read: Option<WorldTime>,
     /// Why the samples may not mean what the experiment's author intended.
     warnings: Vec<String>,
 }
@@ -40,6 +41,7 @@ impl Measurement {
             latencies: Latencies::default(),
             writes: LostWrites::default(),
             figures: RunFigures::default(),
+            first_stale_read: None,
             warnings: Vec::new(),
         }
     }
@@ -81,13 +83,30 @@ impl Measurement {
         self.orders.observe(event);
         match self.measure {
             Measure::Leaderless => return self.leaderless.observe(event, self.world.settings()),
-            Measure::Availability => {
+            Measure::Availability | Measure::Elections => {
                 self.figures.observe(event);
                 self.downtime.observe(event, self.world.settings());
             }
             Measure::WriteLatency => self.latencies.observe(event, false),
             Measure::ReadLatency => self.latencies.observe(event, true),
-            Measure::LostWrites => self.writes.observe(event),
+            Measure::LostWrites => {
+                self.writes.observe(event);
+                self.downtime.observe(event, self.world.settings());
+            }
+            Measure::StaleReads => {
+                self.figures.observe(event);
+                let is_first = self.first_stale_read.is_none()
+                    && matches!(event.event, Event::Returned { .. })
+                    && self
+                        .figures
+                        .reads()
+                        .reads()
+                        .iter()
+                        .any(|(_, reads)| reads.stale > 0);
+                if is_first {
+                    self.first_stale_read = Some(event.at);
+                }
+            }
             _ => self.figures.observe(event),
         }
         false
@@ -147,7 +166,10 @@ impl Measurement {
             }
             Measure::Throughput => ratio(1_000 * 1_000_000 * succeeded(&self.figures), end.0),
         };
-        let at = WorldTime(0);
+        let at = self
+            .first_stale_read
+            .or(self.downtime.worst(end))
+            .unwrap_or(WorldTime(0));
         vec![Sample { at, value }]
     }
 

@@ -75,7 +75,7 @@ pub struct Record {
 /// A measured value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sample {
-    /// When it began. A measure of the whole run begins at 0.
+    /// When it began. A measure of the whole run has the time of its first stale read or of its longest outage, or else 0.
     pub at: WorldTime,
     /// The value in the [unit](unit_of) of the measure. `None` if what is measured did not end.
     pub value: Option<u64>,
