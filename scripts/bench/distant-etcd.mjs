@@ -15,11 +15,22 @@ import { etcdArguments, freeAddress } from './local-servers.mjs';
 /** @typedef {import('./local-servers.mjs').Member & { listening: string }} Member */
 
 const TIMEOUT_MS = 60_000;
-/** Timers cannot wait for less. */
-const SHORTEST_DELAY_MS = 1;
+/** A timer can be late by this much. */
+const TIMER_SLACK_MS = 1.5;
 
 /** @param {string} address */
 const portOf = (address) => Number(address.split(':')[1]);
+
+/** Timers are too coarse, so the last moments are spent in a loop. @param {number} ms @param {() => void} act */
+function after(ms, act) {
+  const due = performance.now() + ms;
+  function finish() {
+    while (performance.now() < due);
+    act();
+  }
+  if (ms < 1 + TIMER_SLACK_MS) finish();
+  else setTimeout(finish, ms - TIMER_SLACK_MS);
+}
 
 /** Emits `elected` with the member that has won an election. */
 export class DistantEtcd extends EventEmitter {
@@ -64,14 +75,12 @@ export class DistantEtcd extends EventEmitter {
       const sender = this.members.find((one) => one.peer === peer);
       ms = sender ? delayMs(sender.name, member.name) : 0;
     });
-    /** @param {() => void} act */
-    const later = (act) => (ms < SHORTEST_DELAY_MS ? act() : setTimeout(act, Math.round(ms)));
     for (const [from, to] of [
       [socket, upstream],
       [upstream, socket],
     ]) {
-      from.on('data', (chunk) => later(() => to.write(chunk)));
-      from.on('close', () => later(() => to.destroy()));
+      from.on('data', (chunk) => after(ms, () => to.write(chunk)));
+      from.on('close', () => after(ms, () => to.destroy()));
       from.on('error', () => {}); // a killed member resets its connections
     }
   }
@@ -110,6 +119,22 @@ export class DistantEtcd extends EventEmitter {
     const answer = await json(response);
     if (response.statusCode !== 200) throw new Error(`${member.name}, ${path}: ${JSON.stringify(answer)}`);
     return answer;
+  }
+
+  /**
+   * Makes a gRPC call, as etcd's clients do. The JSON gateway of `call` would add milliseconds.
+   * @param {import('node:http2').ClientHttp2Session} connection @param {string} method @param {readonly number[]} message as a protocol buffer
+   */
+  async request(connection, method, message) {
+    const headers = {
+      ':method': 'POST',
+      ':path': `/etcdserverpb.KV/${method}`,
+      'content-type': 'application/grpc',
+      te: 'trailers',
+    };
+    const stream = connection.request(headers).end(Buffer.from([0, 0, 0, 0, message.length, ...message]));
+    const [trailers] = await once(stream.resume(), 'trailers', { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    if (trailers['grpc-status'] !== '0') throw new Error(`${method}: ${trailers['grpc-message']}`);
   }
 
   /** Waits until all members run and follow this one. @param {Member} wanted */

@@ -1,6 +1,6 @@
 // Fills the slots of the stage with the features.
 
-import { Lazy } from '../base/engine/lazy.ts';
+import { Lazy, whenIdle } from '../base/engine/lazy.ts';
 import { ASK_THE_LOGS, backToQuestion } from '../features/ask/state/state.ts';
 import { LESSON_GUIDE, openLesson } from '../features/lessons/guide.ts';
 import { PUZZLE_VIEWS } from '../features/puzzles/view/stage-code.ts';
@@ -31,7 +31,11 @@ viewSlots.pictures = styled(() => import('../features/figures/pictures/on-stage.
 viewSlots.textEditor = new Lazy(() => import('./text-editor/editor.ts'));
 viewSlots.search = new Lazy(() => import('./find.ts'));
 viewSlots.task = PUZZLE_VIEWS;
-viewSlots.regions = styled(() => import('../features/regions/views.ts'));
+viewSlots.regions = styled(() => {
+  // Whoever has regions is likely to ask for their numbers next.
+  void whenIdle().then(() => viewSlots.placement.request());
+  return import('../features/regions/views.ts');
+});
 viewSlots.placement = styled(() => import('../features/placement/views.ts'));
 viewSlots.trials = READ_VIEWS;
 viewSlots.aboveStage = sharedAnswer;

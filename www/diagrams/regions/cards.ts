@@ -80,7 +80,7 @@ export const nearestIn = ({ x, y, width, height }: Box, point: Point): Point => 
 const gapBetween = (a: Box, b: Box): number =>
   Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height);
 
-const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+const distance = (a: Point, b: Point): number => Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
 
 /** The space that a pin keeps around it. */
 const PIN_ROOM = 5;
@@ -99,20 +99,24 @@ export function placeNear(
   area: Size,
   arePins: boolean,
 ): Box[] | null {
-  function cost(box: Box, target: Point, others: readonly Box[]): number {
-    const [outer, middle] = [withHeading(box), middleOf(box)];
+  const pins = targets.map(({ x, y }) => ({ x, y, width: 0, height: 0 }));
+  /** It is asked thousands of times, so it gives up once a place costs more than `least`. */
+  function cost(box: Box, target: Point, others: readonly Box[], least: number): number {
+    const middle = middleOf(box);
     let sum = distance(middle, target);
     if (arePins) {
       const away = distance(nearestIn(box, target), target);
       if (away > FURTHEST * area.width) return Infinity;
       sum = 0.4 * sum + away - 0.15 * Math.abs(middle.x - area.width / 2);
-      for (const pin of targets) {
-        if (pin === target && isInBox(pin, box)) sum += COVERED_PIN;
-        else if (gapBetween(outer, { ...pin, width: 0, height: 0 }) < PIN_ROOM) return Infinity;
-      }
+    }
+    if (sum >= least) return Infinity;
+    const outer = withHeading(box);
+    for (const pin of arePins ? pins : []) {
+      if (pin === target && isInBox(pin, box)) sum += COVERED_PIN;
+      else if (gapBetween(outer, pin) < PIN_ROOM) return Infinity;
     }
     for (const other of others) {
-      const gap = gapBetween(outer, withHeading(other));
+      const gap = gapBetween(outer, other);
       if (gap < GAP.least) return Infinity;
       sum += 2 * Math.max(0, GAP.easy - gap);
     }
@@ -124,14 +128,15 @@ export function placeNear(
   const fromMiddle = (i: number) => Math.abs((targets[i]?.x ?? 0) - area.width / 2);
   const order = [...cards.keys()].sort((a, b) => fromMiddle(b) - fromMiddle(a));
   for (const i of [...order, ...order]) {
-    const [{ width, height }, target] = [cards[i] as Size, targets[i] as Point];
+    const [{ width, height }, target] = [cards[i] as Size, pins[i] as Point];
     boxes.delete(i);
-    const others = [...boxes.values()];
+    const others = Array.from(boxes.values(), withHeading);
+    const xs = stepsWithin(1, area.width - width - 1);
     let least = Infinity;
     for (const y of stepsWithin(HEADING, area.height - height - 1))
-      for (const x of stepsWithin(1, area.width - width - 1)) {
+      for (const x of xs) {
         const box = { x, y, width, height };
-        const price = cost(box, target, others);
+        const price = cost(box, target, others, least);
         if (price >= least) continue;
         least = price;
         boxes.set(i, box);

@@ -10,7 +10,7 @@ import type { PageProps } from '../../stage/panels/card.ts';
 import { failoverVictims } from './experiment.ts';
 import { LOSS_SEEDS, type Loss, lossTrials } from './loss-trials.ts';
 import { measured, placementWork, type Work } from './measured.ts';
-import { keyOf, leaderIn, type Question, questionAt } from './placement.ts';
+import { atShare, keyOf, leaderIn, type Question, questionAt } from './placement.ts';
 import { progressView, tableView } from './table-view.ts';
 import { electionsWarning, latencyTable, lossTable, timeText, warningOn } from './tables.ts';
 
@@ -19,7 +19,10 @@ const failoverWork = (question: Question): Work<{ loss?: Loss }> => ({
   begin() {
     const result: { loss?: Loss } = {};
     function* steps(): Sliced {
-      result.loss = yield* lossTrials(question.cluster, leaderIn(question), failoverVictims(question));
+      result.loss = yield* atShare(
+        0,
+        lossTrials(question.cluster, leaderIn(question), failoverVictims(question)),
+      );
     }
     return { result, steps: steps() };
   },

@@ -5,6 +5,8 @@ import { startOf } from './idle-cluster.ts';
 import { leavesMajority } from './loss-trials.ts';
 import { leaderIn, type Question } from './placement.ts';
 
+const TITLE = 'How long does a failover take in these regions?';
+
 /** If the cluster cannot survive the loss of the leader's region, only the leader crashes. */
 export function failoverVictims(question: Question): readonly string[] {
   const { cluster, leaderPlace } = question;
@@ -19,12 +21,9 @@ export function experimentText(question: Question): string {
   );
   const header = cluster.header.filter((line) => !/^set election-timeout \d/.test(line));
   const own = [`vary election-timeout ${timeouts.join(', ')}`, 'runs 500', 'measure leaderless'];
-  const { lines, readyUs } = startOf({ ...cluster, header }, leaderIn(question), own);
-  const title = 'title How long does a failover take in these regions?';
+  const { lines, readyUs } = startOf({ ...cluster, header }, leaderIn(question), own, TITLE);
   return [
-    lines[0],
-    title,
-    ...lines.slice(1),
+    ...lines,
     `@${readyUs}us crash ${failoverVictims(question).join(' ')}`,
     `@${readyUs + 40 * cluster.timeout.maxUs}us end`,
     '',

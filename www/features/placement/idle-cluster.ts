@@ -9,6 +9,7 @@ import { currentConfiguration } from '../../run/explain/quorum.ts';
 import { isWriteSetting } from '../../run/scenario/direct-write.ts';
 import { systemLike, systemPresets } from '../../run/scenario/system-presets.ts';
 import { pairsOf } from '../regions/layout-text.ts';
+import { TITLE } from '../regions/new-cluster.ts';
 
 /** A region of the copy. */
 export interface Place {
@@ -150,11 +151,13 @@ export function startOf(
   cluster: IdleCluster,
   leader: string,
   header: readonly string[],
+  title: string = TITLE,
 ): { lines: string[]; readyUs: number } {
   const { learners, roundUs, heartbeatUs } = cluster;
   const stepUs = 100_000 * Math.ceil((3 * roundUs) / 100_000);
   const lines = [
     'raft 1',
+    `title ${title}`,
     ...cluster.header,
     ...header,
     `@0ms timeout ${leader}`,

@@ -3,8 +3,10 @@
 import { openSession, type SessionView } from '../../base/engine/engine.ts';
 import { settingValue } from '../../base/engine/settings.ts';
 import { type Sliced, seekInSlices } from '../../base/engine/sliced.ts';
+import type { Command } from '../../generated/engine.ts';
 import { verdictOf } from '../../run/explain/five-reads.ts';
 import { WAYS, type Way } from '../../run/explain/ways-to-read.ts';
+import { ask } from '../../run/scenario/commands.ts';
 import { playCases } from '../reads/cases.ts';
 import { inCopy } from '../reads/five-ways.ts';
 import { goToColumn } from '../reads/rehearsal.ts';
@@ -46,16 +48,28 @@ export function* inSession<Result>(
   }
 }
 
-/** How long the operation takes that begins at this time. */
-export function* operationUs(
+/** Gives commands that end with an operation to a copy of the session, and measures that operation. */
+export function* trialOf(
   session: SessionView,
-  fromUs: number,
+  commands: readonly Command[],
   { roundUs, heartbeatUs }: IdleCluster,
-): Sliced<number> {
-  const toUs = fromUs + 3 * roundUs + heartbeatUs;
-  yield* seekInSlices(session, toUs);
-  const op = session.lanes(fromUs, toUs).ops.findLast(({ invokedUs }) => invokedUs >= fromUs);
-  return op?.outcome === 'ok' && op.returnedUs !== null ? op.returnedUs - op.invokedUs : Infinity;
+): Sliced<Trial> {
+  const [copy, fromUs] = [session.copy(), session.atUs()];
+  try {
+    if (copy.atUs() < fromUs) copy.seek(fromUs); // a copy begins at its last event
+    copy.branchWith(commands);
+    // Most operations end within the first round.
+    for (let toUs = fromUs + roundUs; ; toUs += roundUs) {
+      copy.seek(toUs);
+      yield 0;
+      const op = copy.lanes(fromUs, toUs).ops.findLast(({ invokedUs }) => invokedUs >= fromUs);
+      if (op?.outcome === 'waiting' && toUs < fromUs + 3 * roundUs + heartbeatUs) continue;
+      const us = op?.outcome === 'ok' && op.returnedUs !== null ? op.returnedUs - op.invokedUs : Infinity;
+      return { text: copy.text(), fromUs, us };
+    }
+  } finally {
+    copy.free();
+  }
 }
 
 function nearestServer(
@@ -69,33 +83,54 @@ function nearestServer(
   );
 }
 
-/** The median of a few seeds. The client knows the leader. It asks its nearest server only if any server may answer. */
-export function* latencyTrial(
+/** By the operation, and then by the name of the client's region. */
+export type Latencies = Map<OperationKind, Map<string, Trial>>;
+
+/** The medians of a few seeds. */
+export function* latencyTrials(
   cluster: IdleCluster,
   leader: string,
-  kind: OperationKind,
-  place: Place,
-): Sliced<Trial> {
+  operations: readonly OperationKind[],
+): Sliced<Latencies> {
+  const places = cluster.places.filter(({ client }) => client);
+  const trials = new Map(operations.map((kind) => [kind, places.map((): Trial[] => [])]));
+  // Leases need stickiness, which the other modes must not get for free.
+  const hasLeases = settingValue(cluster.settings, 'stickiness') === 'on';
+  const groups = Map.groupBy(operations, (kind) => kind === 'lease' && !hasLeases);
+  for (let seed = 1; seed <= SEEDS; seed++)
+    for (const [addsLeases, kinds] of groups) {
+      const { lines, readyUs } = startOf(cluster, leader, [
+        `seed ${seed}`,
+        ...(addsLeases ? ['set stickiness on'] : []),
+      ]);
+      // Each seed begins at another point between two heartbeats.
+      const fromUs = readyUs + Math.round((cluster.heartbeatUs * seed) / (SEEDS + 1));
+      yield* inSession(`${lines.join('\n')}\n`, function* (session) {
+        yield* seekInSlices(session, fromUs);
+        for (const kind of kinds)
+          for (const [i, place] of places.entries())
+            trials
+              .get(kind)
+              ?.[i]?.push(yield* trialOf(session, requestOf(kind, place, leader, cluster), cluster));
+      });
+    }
+  const medians = (row: readonly Trial[][]) =>
+    new Map(places.map(({ name }, i) => [name, medianOf(row[i] ?? []) as Trial]));
+  return new Map(Array.from(trials, ([kind, row]) => [kind, medians(row)]));
+}
+
+/** The client knows the leader. It asks its nearest server only if any server may answer. */
+function requestOf(kind: OperationKind, place: Place, leader: string, cluster: IdleCluster): Command[] {
   const client = place.client ?? 'C1';
-  const via = kind === 'stale' ? nearestServer(client, place, cluster) : leader;
-  const operation = { write: 'put x=2', log: 'get x' }[kind as string] ?? `get x ${kind}`;
-  const trials: Trial[] = [];
-  for (let seed = 1; seed <= SEEDS; seed++) {
-    const { lines, readyUs } = startOf(cluster, leader, [
-      `seed ${seed}`,
-      ...(kind === 'lease' ? ['set stickiness on'] : []),
-    ]);
-    // Each seed begins at another point between two heartbeats.
-    const fromUs = readyUs + Math.round((cluster.heartbeatUs * seed) / (SEEDS + 1));
-    const text = [...lines, `@${fromUs}us ${client} ${operation} via ${via}`, ''].join('\n');
-    trials.push({
-      text,
-      fromUs,
-      us: yield* inSession(text, (session) => operationUs(session, fromUs, cluster)),
-    });
-    yield 0;
-  }
-  return medianOf(trials) as Trial;
+  if (kind === 'write') return [ask(client, { type: 'Put', key: 'x', value: '2' }, leader)];
+  if (kind === 'log') return [ask(client, { type: 'Get', key: 'x' }, leader)];
+  return [
+    ask(
+      client,
+      { type: 'Read', key: 'x', mode: kind },
+      kind === 'stale' ? nearestServer(client, place, cluster) : leader,
+    ),
+  ];
 }
 
 export interface StaleCase extends Playable {

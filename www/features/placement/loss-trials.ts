@@ -10,7 +10,7 @@ import { WAYS, type Way } from '../../run/explain/ways-to-read.ts';
 import { ask } from '../../run/scenario/commands.ts';
 import { clientSetup, readCommands } from '../../run/scenario/read-question.ts';
 import { type IdleCluster, startOf } from './idle-cluster.ts';
-import { inSession, medianOf, operationUs, sortedByTime, type Trial } from './latency-trials.ts';
+import { inSession, medianOf, sortedByTime, type Trial, trialOf } from './latency-trials.ts';
 
 export const LOSS_SEEDS = 20;
 /** For how many election timeouts a copy waits for a leader: with a majority, and without one. */
@@ -44,7 +44,7 @@ export function* lossTrials(cluster: IdleCluster, leader: string, lost: readonly
   const seeds = leavesMajority(cluster, lost) ? LOSS_SEEDS : 1;
   for (let seed = 1; seed <= seeds; seed++) {
     runs.push(yield* lossRun(cluster, leader, lost, seed));
-    yield seed / seeds;
+    yield 0;
   }
   const summary = (trials: readonly Trial[]) => ({
     median: medianOf(trials) as Trial,
@@ -85,12 +85,8 @@ function* lossRun(
     const seq = session.committed(serverNumber(successor.id), successor.lastIndex) ?? 0;
     const outage = { ...never, us: Math.max(0, (session.events(seq, 1)[0]?.atUs ?? 0) - crashUs) };
     const question = { client: clientBeside(successor.id, frame), server: successor.id, key: 'x' };
-    const fromUs = session.atUs();
-    session.branchWith([
-      ...clientSetup(frame, question),
-      ask(question.client, { type: 'Put', key: 'x', value: '2' }, successor.id),
-    ]);
-    const write = { text: session.text(), fromUs, us: yield* operationUs(session, fromUs, cluster) };
+    const put = ask(question.client, { type: 'Put', key: 'x', value: '2' }, successor.id);
+    const write = yield* trialOf(session, [...clientSetup(frame, question), put], cluster);
     return { outage, write, reads, needlessElections };
   });
 }

@@ -30,7 +30,6 @@ export const placementWork = (question: Question): Work<Placement> => ({
   },
 });
 
-const REDRAW_MS = 100;
 const MOST_KEPT = 12;
 const finished = new Map<string, Progress<unknown>>();
 
@@ -62,15 +61,13 @@ class Measured extends AsyncDirective {
 
   async #run(key: string, progress: Progress<unknown>, steps: Sliced<unknown>): Promise<void> {
     const pauseIfDue = timeSlices();
-    let drawnMs = performance.now();
     try {
       while (this.#progress === progress) {
         const step = steps.next();
         if (step.done) break;
-        progress.share = Math.min(step.value, 0.99);
-        if (performance.now() - drawnMs > REDRAW_MS) {
+        if (step.value > progress.share) {
+          progress.share = Math.min(step.value, 0.99);
           this.#redraw();
-          drawnMs = performance.now();
         }
         await pauseIfDue();
       }

@@ -6,12 +6,12 @@ import { currentConfiguration, leaderOf } from '../../run/explain/quorum.ts';
 import type { Way } from '../../run/explain/ways-to-read.ts';
 import { type IdleCluster, idleClusterOf, type Place } from './idle-cluster.ts';
 import {
-  latencyTrial,
+  type Latencies,
+  latencyTrials,
   OPERATIONS,
   type OperationKind,
   type StaleCase,
   staleCases,
-  type Trial,
 } from './latency-trials.ts';
 import { type Loss, lossTrials } from './loss-trials.ts';
 
@@ -24,8 +24,7 @@ export interface Question {
 
 /** It fills up while the copies are played. */
 export interface Placement extends Question {
-  /** By the operation, and then by the name of the client's region. */
-  readonly latencies: Map<OperationKind, Map<string, Trial>>;
+  latencies: Latencies;
   /** `undefined` until the cases have been played. */
   stale?: Map<Way, StaleCase> | null;
   readonly losses: Map<string, Loss>;
@@ -64,19 +63,11 @@ export const unanswered = (question: Question): Placement => ({
 
 /** Fills a placement, and yields the share that is done. */
 export function* measure(placement: Placement): Sliced<Placement> {
-  const { cluster, operations, latencies, losses } = placement;
+  const { cluster, operations, losses } = placement;
   const leader = leaderIn(placement);
   const withServers = cluster.places.filter(({ servers }) => servers.length > 0);
   const steps = withServers.length + 1;
-  for (const [i, kind] of operations.entries()) {
-    const row = new Map<string, Trial>();
-    for (const place of cluster.places.filter(({ client }) => client))
-      row.set(
-        place.name,
-        yield* atShare(i / operations.length / steps, latencyTrial(cluster, leader, kind, place)),
-      );
-    latencies.set(kind, row);
-  }
+  placement.latencies = yield* atShare(0, latencyTrials(cluster, leader, operations));
   placement.stale = operations.length > 1 ? yield* atShare(1 / steps, staleCases(cluster, leader)) : null;
   for (const [i, { name, servers }] of withServers.entries())
     losses.set(name, yield* atShare((i + 1) / steps, lossTrials(cluster, leader, servers)));
@@ -84,7 +75,7 @@ export function* measure(placement: Placement): Sliced<Placement> {
 }
 
 /** Does the work, but reports this progress instead of its own. */
-function* atShare<Result>(share: number, work: Sliced<Result>): Sliced<Result> {
+export function* atShare<Result>(share: number, work: Sliced<Result>): Sliced<Result> {
   try {
     for (let step = work.next(); ; step = work.next()) {
       if (step.done) return step.value;

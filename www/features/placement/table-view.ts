@@ -21,7 +21,7 @@ function textView({ text, isWarning, run }: Text, look: string, play?: Play): Te
 
 const cellView = (cell: Cell, play?: Play): TemplateResult =>
   html`${textView(cell, 'value', play)}${cell.note ? textView(cell.note, 'note', play) : nothing}${
-    cell.share === undefined ? nothing : html`<span class="bar" .style=${`--share:${cell.share}`}></span>`
+    cell.share === undefined ? nothing : html`<span class="share" .style=${`--share:${cell.share}`}></span>`
   }`;
 
 export const tableView = ({ heading, columns, rows }: Table, look: string, play?: Play): TemplateResult =>

@@ -1,6 +1,7 @@
 // The controller of *Compare reads*. It keeps the table up to date with the run, and plays the cell that the reader chooses.
 
 import { SLICE_MS } from '../../base/browser/time-slices.ts';
+import { clusterState } from '../../base/engine/cluster-state.ts';
 import type { Session } from '../../base/engine/engine.ts';
 import { finish, type Sliced } from '../../base/engine/sliced.ts';
 import type { Command } from '../../generated/engine.ts';
@@ -12,6 +13,7 @@ import { FIELDS, type Field } from '../../stage/scene/fields.ts';
 import type { ModeOf, StatedScene } from '../../stage/scene/scene.ts';
 import { screenOf } from '../../stage/scene/screen.ts';
 import type { Action } from '../../stage/state/actions.ts';
+import { hasPlacement } from '../../stage/state/regions.ts';
 import { stagePanelOf } from '../../stage/state/state.ts';
 import { CASE_NAMES, playCases } from './cases.ts';
 import { askFiveWays, inCopy } from './five-ways.ts';
@@ -82,6 +84,10 @@ export class ReadsController implements Controller<ReadsAction> {
   settled(): void {
     const [{ session }, { state }] = [this.#run, this.#store];
     if (session === null || !screenOf(state).hasMainControls || this.#isPlaying(session)) return;
+    // With regions, the panel has other tables, which play their own copies.
+    const scenario = session.scenario();
+    if (scenario.regions.length > 1 && hasPlacement(state, { scenario, frame: clusterState(session) }))
+      return;
     if (this.#shown.isDue(session, state)) this.#ask(session, null);
     const hasCases = Object.keys(this.#store.state.fiveReads?.cases ?? {}).length > 0;
     if (this.#cases === null && !((state.scene.playing || state.isScrubbing) && hasCases))

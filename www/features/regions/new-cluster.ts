@@ -7,7 +7,7 @@ import { roundTripUs } from '../../diagrams/regions/round-trips.ts';
 import type { Frame, Setting } from '../../generated/engine.ts';
 import { type Layout, layoutLines, pairsOf } from './layout-text.ts';
 
-const TITLE = translatable('A cluster across regions');
+export const TITLE = translatable('A cluster across regions');
 /** A shorter election timeout than this many round trips would let elections fail. */
 const LEAST_ROUND_TRIPS = 4;
 /** Those of etcd. */

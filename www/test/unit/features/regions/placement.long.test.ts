@@ -6,7 +6,7 @@ import { clusterState } from '../../../../base/engine/cluster-state.ts';
 import { openSession, parseScenario } from '../../../../base/engine/engine.ts';
 import { finish } from '../../../../base/engine/sliced.ts';
 import { experimentText } from '../../../../features/placement/experiment.ts';
-import { latencyTrial, OPERATIONS } from '../../../../features/placement/latency-trials.ts';
+import { latencyTrials, OPERATIONS } from '../../../../features/placement/latency-trials.ts';
 import { lossTrials } from '../../../../features/placement/loss-trials.ts';
 import {
   leaderIn,
@@ -60,6 +60,7 @@ test.each(sample(SEEDS, 50))(
       one === other ? WITHIN_REGION_US : (layout.roundTripUs(one, other) ?? NaN);
     const followers = voters.toSpliced(voters.indexOf(home), 1).map((region) => trip(home, region));
     const majorityUs = followers.sort((a, b) => a - b)[Math.floor(voters.length / 2) - 1] ?? NaN;
+    const latencies = finish(latencyTrials(cluster, leaderIn(question), OPERATIONS));
     for (const place of cluster.places.filter(({ client }) => client)) {
       const toLeader = trip(place.name, home);
       const oracle = {
@@ -71,7 +72,7 @@ test.each(sample(SEEDS, 50))(
         write: toLeader + majorityUs + DISK_US,
       };
       for (const kind of OPERATIONS) {
-        const { us } = finish(latencyTrial(cluster, leaderIn(question), kind, place));
+        const us = latencies.get(kind)?.get(place.name)?.us ?? NaN;
         expect(Math.abs(us - oracle[kind]), `${kind} in ${place.name}: ${us}`).toBeLessThanOrEqual(
           Math.max(3000, 0.03 * oracle[kind]),
         );
