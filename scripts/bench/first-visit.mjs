@@ -1,5 +1,5 @@
 // Measures how long a new visitor waits on a slow phone: for the playground's first picture, its engine and the answer to a tap, for
-// the article's first figure, for the page of an answer and its link as a story, for *Learn*, its first lesson and a topic's page,
+// the article's first figure, for the page of an answer and its link as a story, for *Learn*, its first lesson, a topic's page and *Figures*,
 // and for the README's figure in a blog, as a code block and as a marked picture.
 // Headless Chromium slows down its processor and its network. The files are compressed with gzip, as most hosts do.
 //
@@ -53,6 +53,7 @@ const MEASURES = {
     learn: 'Learn complete',
     lesson: 'lesson after Start at 5 s',
     topic: "topic's page complete",
+    figures: 'Figures complete',
     story: "story's first panel",
   }),
   block: 'code block drawn',
@@ -133,10 +134,10 @@ async function measureSites() {
         numbers.map((number) => number.toFixed(2)),
       );
     }
-    for (const key of options.blog ? [] : ['learn', 'topic']) {
+    for (const [key, most] of Object.entries(options.blog ? {} : { learn: 1.2, topic: 1.2, figures: 1.5 })) {
       const [time, answer] = [key, 'answer'].map((one) => median(visits[0].map((times) => times[one])));
       console.log(
-        `  ${MEASURES[key]}: ${(time / answer).toFixed(2)} times as long as the answer (at most 1.2)`,
+        `  ${MEASURES[key]}: ${(time / answer).toFixed(2)} times as long as the answer (at most ${most})`,
       );
     }
     if (options.against && !options.blog) console.log("  The answer is compared with dist's own stage.");
@@ -243,6 +244,7 @@ async function visitStatic(url, network) {
 /** Presses *Start* five seconds after *Learn* is complete, and waits for the lesson's main button. */
 async function visitCourse(address, network) {
   const topic = await visitStatic(`${address}learn/reads.html`, network);
+  const figures = await visitStatic(`${address}figures/`, network);
   // Chromium would not slow down a service worker's requests.
   const page = await open(`${address}learn/`, network, { serviceWorkers: 'block' });
   const learn = await page.evaluate(() => window.loaded);
@@ -252,7 +254,7 @@ async function visitCourse(address, network) {
   await page.waitForURL(/lesson=/, { waitUntil: 'commit' });
   const lesson = await page.evaluate(() => window.seen('.lesson .stage-controls .primary'));
   await page.context().close();
-  return { topic, learn, lesson };
+  return { topic, figures, learn, lesson };
 }
 
 async function visitPicture(address, network) {

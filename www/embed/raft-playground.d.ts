@@ -198,15 +198,15 @@ export interface RaftPlaygroundAttributes {
   student?: string;
   /** The mark of that answer in the table: `right`, `wrong` or `undecided`. */
   mark?: 'right' | 'wrong' | 'undecided';
-  /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
-  panel?: 'timeouts' | 'reads' | 'more';
+  /** Opens *Timeouts*, *Compare reads* or *Regions* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
+  panel?: 'timeouts' | 'reads' | 'more' | 'regions';
   /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
   read?: string;
   /** The column of *Compare reads* whose messages are shown: `follower`, `replaced` or `frozen`. The default is the present moment. */
   'read-case'?: 'follower' | 'replaced' | 'frozen';
   /** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
   question?: string;
-  /** Names for the clients on the stage, such as `C1=Ann`. Unlike `names`, it does not make a figure. */
+  /** Names for the clients and the regions on the stage, such as `C1=Ann, dc1=Zürich`. Unlike `names`, it does not make a figure. */
   'client-names'?: string;
   /** Opens a lesson, such as `01-consensus`. If it is empty, it opens the list of lessons. */
   lesson?: string;

@@ -801,7 +801,7 @@ var pictures = (function(exports) {
 		const spaced = whole.replace(/\B(?=(\d{3})+$)/g, THIN);
 		return fraction === void 0 ? spaced : `${spaced}.${fraction}`;
 	}
-	var THIN, serverName, serverNumber, clientName, duration, percent, entries, verb, LONGEST_LIST, shortList, isServer;
+	var THIN, serverName, serverNumber, clientName, duration, percent, entries, verb, LONGEST_LIST, shortList, isServer$1;
 	var init_format = __esmMin((() => {
 		THIN = " ";
 		/** The name of a server: `S3`. */
@@ -821,7 +821,7 @@ var pictures = (function(exports) {
 		/** A longer list has ranges. */
 		LONGEST_LIST = 12;
 		shortList = (all) => all.length > LONGEST_LIST ? inRanges(all) : all;
-		isServer = (name) => name.startsWith("S");
+		isServer$1 = (name) => name.startsWith("S");
 	}));
 	// www/run/scenario/hash.ts
 	init_format();
@@ -840,6 +840,7 @@ var pictures = (function(exports) {
 					"leases",
 					"values",
 					"regions",
+					"map",
 					"voters",
 					"quorums",
 					"links",
@@ -915,6 +916,10 @@ var pictures = (function(exports) {
 				"layers": [],
 				"time": "none",
 				"field": "modes"
+			},
+			"placement": {
+				"layers": [],
+				"time": "none"
 			},
 			"costs": {
 				"layers": [],
@@ -1094,9 +1099,11 @@ var pictures = (function(exports) {
 		const phrases = values.map((value) => typeof value === "number" ? String(value) : value);
 		return plainText(rendered([typeof label === "string" ? [label, phrases] : label], { labels }, true));
 	}
-	var labels, translatable;
+	var labels, currentLabels, translatable;
 	var init_t = __esmMin((() => {
 		init_phrase();
+		/** For a part that draws itself again later, and must keep the language of its element. */
+		currentLabels = () => labels;
 		/** Marks a label in a constant, which is evaluated before the language is known. Pass it to `t` where it is shown. */
 		translatable = (label) => label;
 	}));
@@ -1986,11 +1993,12 @@ isOn: optional("figure", FLAG) },
 			},
 			/** In free play, the default mode */
 			play: {
-				/** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
+				/** Opens *Timeouts*, *Compare reads* or *Regions* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
 				panel: optional("panel", oneOf([
 					"timeouts",
 					"reads",
-					"more"
+					"more",
+					"regions"
 				])),
 				/** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
 				read: field("read", READ, {}, { inFragment: "ask" }),
@@ -1998,7 +2006,7 @@ isOn: optional("figure", FLAG) },
 				readCase: optional("read-case", oneOf(READ_CASES), { inFragment: "readcase" }),
 				/** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
 				question: optional("question", TEXT),
-				/** Names for the clients on the stage, such as `C1=Ann`. Unlike `names`, it does not make a figure. */
+				/** Names for the clients and the regions on the stage, such as `C1=Ann, dc1=Zürich`. Unlike `names`, it does not make a figure. */
 				clientNames: optional("client-names", NAMES$2, { inFragment: "clientnames" })
 			},
 			/** In a lesson */
@@ -2600,6 +2608,50 @@ isOn: optional("figure", FLAG) },
 		/** Whether every set of voters has a majority. */
 		isMajority$1 = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
 	}));
+	// www/run/scenario/commands.ts
+	var HEAL, fault$1, partition, set, ask$1;
+	var init_commands = __esmMin((() => {
+		HEAL = { type: "heal" };
+		fault$1 = (name, servers) => ({
+			type: "fault",
+			fault: name,
+			servers
+		});
+		partition = (...groups) => ({
+			type: "partition",
+			groups
+		});
+		/** Changes a setting for one server, link or rule, or else for all. */
+		set = (name, value, scope = null) => ({
+			type: "set",
+			setting: {
+				name,
+				scope,
+				value
+			}
+		});
+		/** A client begins an operation, at the server `via` or else where it believes the leader to be. */
+		ask$1 = (client, operation, via = null) => ({
+			type: "operation",
+			client,
+			operation,
+			via
+		});
+	}));
+	// www/run/scenario/regions.ts
+	/** Adds servers or clients up to this number. With regions, they join that of `neighbour`, or else the first. */
+	function grow(type, count, frame, neighbour) {
+		const region = (regionOf(neighbour, frame) ?? frame.regions?.[0])?.name;
+		return {
+			type,
+			count,
+			...region && { region }
+		};
+	}
+	var regionOf;
+	var init_regions$2 = __esmMin((() => {
+		regionOf = (member, { regions }) => regions?.find(({ members }) => members.includes(member ?? ""));
+	}));
 	// www/run/scenario/step-lines.ts
 	/** The first number that the text does not write yet. */
 	function freeValue(text, least = 1) {
@@ -2628,12 +2680,12 @@ isOn: optional("figure", FLAG) },
 	function startServer(frame) {
 		const { servers, groups } = frame;
 		const count = servers.length + 1;
-		if (!groups) return [`servers ${count}`];
 		const leader = leaderOf(frame);
+		const start = commandText$1(grow("servers", count, frame, leader?.id));
+		if (!groups) return [start];
 		const [largest] = groups.toSorted((a, b) => b.length - a.length);
 		const side = leader ? groups.find((group) => group.includes(leader.id)) : largest;
-		const sides = groups.map((group) => (group === side ? [...group, `S${count}`] : group).join(" "));
-		return [`servers ${count}`, `partition ${sides.join(" | ")}`];
+		return [start, `partition ${groups.map((group) => (group === side ? [...group, `S${count}`] : group).join(" ")).join(" | ")}`];
 	}
 	/** The step lists all voters, so in another cluster it would change more than its label says. */
 	function prepareReplacement(frame, old, successor, voters) {
@@ -2646,7 +2698,9 @@ isOn: optional("figure", FLAG) },
 		const [kind, ...values] = move;
 		const { preparation } = MOVES[kind];
 		const client = Number(clientOf$2(move)?.slice(1) ?? 0);
-		return [...client > clients && client > frameOf().clients.length ? [`clients ${client}`] : [], ...preparation?.(frameOf(), ...values) ?? []];
+		const isNew = client > clients && client > frameOf().clients.length;
+		const neighbour = values.find((value) => /^S\d+$/.test(value));
+		return [...isNew ? [commandText$1(grow("clients", client, frameOf(), neighbour))] : [], ...preparation?.(frameOf(), ...values) ?? []];
 	}
 	/** `null` if the kind is unknown, or if the values do not fit it. */
 	function readMove([word = "", ...values]) {
@@ -2669,10 +2723,12 @@ isOn: optional("figure", FLAG) },
 		});
 		return [lists.some(({ length }) => length > 1) ? label : singular, lists.map(listOf$2)];
 	}
-	var VALUE_FORMS, serverSet, serversIn$1, spaced, spacedSides, fault, faultOfSet, writeLine, lostReplyLine, read$1, unfinishedWrite, prepared, replacement$1, endPartition, TIMED_MOVES, STEP_MOVES, MOVES, lineOf$2, clientOf$2, printed$1;
+	var VALUE_FORMS, serverSet, serversIn$1, spaced, spacedSides, fault, faultOfSet, writeLine, lostReplyLine, read$1, unfinishedWrite, prepared, replacement$1, endPartition, TIMED_MOVES, STEP_MOVES, MOVES, lineOf$3, clientOf$2, printed$1;
 	var init_kinds = __esmMin((() => {
+		init_engine$1();
 		init_refusal();
 		init_quorum();
+		init_regions$2();
 		init_step_lines();
 		VALUE_FORMS = {
 			server: /^S\d+$/,
@@ -2828,7 +2884,7 @@ isOn: optional("figure", FLAG) },
 			...TIMED_MOVES,
 			...STEP_MOVES
 		};
-		lineOf$2 = ([kind, ...values]) => MOVES[kind].line(...values);
+		lineOf$3 = ([kind, ...values]) => MOVES[kind].line(...values);
 		clientOf$2 = ([kind, first]) => MOVES[kind].values[0] === "client" ? first : void 0;
 		printed$1 = (words) => ({
 			type: "printed",
@@ -3285,31 +3341,6 @@ isOn: optional("figure", FLAG) },
 			value: 1 + clients.reduce((sum, { waiting }) => sum + waiting, 0) + Math.max(0, ...values)
 		};
 	}
-	// www/run/scenario/commands.ts
-	var HEAL, partition, set, ask$1;
-	var init_commands = __esmMin((() => {
-		HEAL = { type: "heal" };
-		partition = (...groups) => ({
-			type: "partition",
-			groups
-		});
-		/** Changes a setting for one server, link or rule, or else for all. */
-		set = (name, value, scope = null) => ({
-			type: "set",
-			setting: {
-				name,
-				scope,
-				value
-			}
-		});
-		/** A client begins an operation, at the server `via` or else where it believes the leader to be. */
-		ask$1 = (client, operation, via = null) => ({
-			type: "operation",
-			client,
-			operation,
-			via
-		});
-	}));
 	// www/run/scenario/partition.ts
 	/** The commands that move servers or clients to another side of the network; `null` if nothing would change. */
 	function moveCommand({ groups, cuts, servers, clients }, who, to) {
@@ -3393,8 +3424,8 @@ isOn: optional("figure", FLAG) },
 	}
 	/** None of these steps stops the run if it fails. `clients` is a number of clients that certainly exist. */
 	function stepsOf$1(move, frameOf, clients = 0) {
-		if (move[0] === "run" || move[0] === "runWithoutElections") return [lineOf$2(move)];
-		return [...preparationOf(move, clients, frameOf), lineOf$2(move)].map((line) => `try ${line}`);
+		if (move[0] === "run" || move[0] === "runWithoutElections") return [lineOf$3(move)];
+		return [...preparationOf(move, clients, frameOf), lineOf$3(move)].map((line) => `try ${line}`);
 	}
 	/** `text` has a fork, as from `Session.forkedText`. Throws a refusal. */
 	function withTypedMoves(text, moves, base) {
@@ -3537,7 +3568,7 @@ isOn: optional("figure", FLAG) },
 		for (const { command } of situation.scenario.script) if ("operation" in command && command.operation.type === "Put") writes.delete(`${command.operation.key}=${command.operation.value}`);
 		return [...writes.add(operandsOf(situation).write)];
 	}
-	var write$1 = (choosing) => {
+	var write$2 = (choosing) => {
 		const { frame, only } = choosing;
 		const writes = offeredWrites(choosing);
 		return one$1("Which leader gets the write?", only(candidatesFor(frame, "replicate")), (id) => {
@@ -3607,7 +3638,7 @@ isOn: optional("figure", FLAG) },
 		elect: ["Run for leader…", elect],
 		timeout: ["Time out…", ofServers(["Which server times out?", "Which servers time out?"], "timeout")],
 		replicate: ["Replicate…", replicate],
-		write: ["Write…", write$1],
+		write: ["Write…", write$2],
 		read: ["Read…", read],
 		retry: ["Retry the request", retry],
 		crash: ["Crash…", ofServers(["Which server crashes?", "Which servers crash?"], "crash")],
@@ -3714,7 +3745,7 @@ isOn: optional("figure", FLAG) },
 	var offerFor = (step, offers) => offers.find(({ kind }) => kind === kindOfStep(step));
 	function offeredMove(step, { pick }, frame) {
 		const wanted = normalForm(step, frame);
-		return movesOf$1(pick).find((move) => normalForm(lineOf$2(move), frame) === wanted);
+		return movesOf$1(pick).find((move) => normalForm(lineOf$3(move), frame) === wanted);
 	}
 	// www/features/puzzles/goal-conditions.ts
 	init_engine$1();
@@ -6241,7 +6272,7 @@ isOn: optional("figure", FLAG) },
 		const wordsOf = (line) => normalForm(line, frame).split(/[ .]|<?->/);
 		const wanted = wordsOf(step);
 		const ranked = moves.map((move) => {
-			const line = lineOf$2(move).replace(/^C1 /, "");
+			const line = lineOf$3(move).replace(/^C1 /, "");
 			let distance = 0;
 			for (const { added, removed, count } of diffArrays(wanted, wordsOf(line))) if (added || removed) distance += count;
 			return {
@@ -6292,7 +6323,7 @@ isOn: optional("figure", FLAG) },
 		facts.add(withoutTimes(clients));
 		return [...facts].sort();
 	}
-	function stateOf$1({ frame, parts, offers }, past) {
+	function stateOf$2({ frame, parts, offers }, past) {
 		const usedUp = offers.map(({ isUsedUp }) => isUsedUp);
 		return withoutTimes([
 			{
@@ -6352,7 +6383,7 @@ isOn: optional("figure", FLAG) },
 						};
 						if (length + puzzle.goal.length - progress.stages > depth) continue;
 						const past = pastAfter(from.past, progress.frame);
-						const state = merges ? stateOf$1(progress, past) : text;
+						const state = merges ? stateOf$2(progress, past) : text;
 						if (!seen.has(state)) next.push({
 							text,
 							moves,
@@ -6453,7 +6484,7 @@ isOn: optional("figure", FLAG) },
 	*/
 	function simpleSolution(puzzle) {
 		if (lastSearch?.code !== puzzle.code) {
-			const isWanted = (move) => !/ (by|to) /.test(lineOf$2(move));
+			const isWanted = (move) => !/ (by|to) /.test(lineOf$3(move));
 			lastSearch = {
 				code: puzzle.code,
 				...searchPuzzle(puzzle, 1e400, {
@@ -6464,7 +6495,7 @@ isOn: optional("figure", FLAG) },
 		}
 		const { solution } = lastSearch;
 		if (!solution) return null;
-		return `“${solution.map((move) => inAuthorsWords(printed$1(lineOf$2(move)), puzzle)).join("; ")}”`;
+		return `“${solution.map((move) => inAuthorsWords(printed$1(lineOf$3(move)), puzzle)).join("; ")}”`;
 	}
 	/** A link with such a condition still opens, as it did when it was made. */
 	function faultOfCondition({ condition, isWorded }, puzzle) {
@@ -7216,8 +7247,8 @@ isOn: optional("figure", FLAG) },
 	// www/diagrams/cluster/zones.ts
 	/** The zones in the order in which they stand. The islands are in the order of the partition's groups. */
 	function zonesOf(frame) {
-		const zones = cache$5.get(frame) ?? divide(frame);
-		cache$5.set(frame, zones);
+		const zones = cache$6.get(frame) ?? divide(frame);
+		cache$6.set(frame, zones);
 		return zones;
 	}
 	function divide(frame) {
@@ -7234,10 +7265,10 @@ isOn: optional("figure", FLAG) },
 		if (membersOf$1(between).length > 0) zones.splice(Math.ceil(zones.length / 2), 0, between);
 		return zones;
 	}
-	var cache$5, membersOf$1, isLand;
+	var cache$6, membersOf$1, isLand;
 	var init_zones = __esmMin((() => {
 		init_sites();
-		cache$5 = /* @__PURE__ */ new WeakMap();
+		cache$6 = /* @__PURE__ */ new WeakMap();
 		membersOf$1 = ({ servers, clients }) => [...servers, ...clients];
 		/** Whether a zone is drawn as a piece of land. */
 		isLand = ({ kind }) => kind === "island" || kind === "site";
@@ -7249,8 +7280,8 @@ isOn: optional("figure", FLAG) },
 		const height = isLand(zone) ? headingsFor(look).find((one) => one.width <= width)?.height : 0;
 		if (height === void 0) return void 0;
 		const heading = {
-			x: box.x + PADDING$6,
-			y: box.y + PADDING$6,
+			x: box.x + PADDING$7,
+			y: box.y + PADDING$7,
 			width,
 			height
 		};
@@ -7314,25 +7345,25 @@ isOn: optional("figure", FLAG) },
 	}
 	/** The ways to place clients of at least this size, each with the rest of the box: in rows at the bottom, and in columns on the left. */
 	function clientsIn(count, box, { width, height }, gap = 0) {
-		const [across, down] = [width + GAP$5, height + GAP$5];
-		const [perRow, perColumn] = [Math.floor((box.width + GAP$5) / across), Math.floor((box.height + GAP$5) / down)];
+		const [across, down] = [width + GAP$7, height + GAP$7];
+		const [perRow, perColumn] = [Math.floor((box.width + GAP$7) / across), Math.floor((box.height + GAP$7) / down)];
 		if (perRow < 1 || perColumn < 1) return [];
 		const grid = (columns, pitch, middle, top) => Array.from({ length: count }, (_, i) => {
 			const row = Math.floor(i / columns);
 			return {
-				x: middle + pitch * (i % columns - Math.min(columns, count - row * columns) / 2) + GAP$5 / 2,
+				x: middle + pitch * (i % columns - Math.min(columns, count - row * columns) / 2) + GAP$7 / 2,
 				y: top + row * down,
-				width: pitch - GAP$5,
+				width: pitch - GAP$7,
 				height
 			};
 		});
 		const rows = Math.ceil(count / perRow);
 		const inRow = Math.ceil(count / rows);
-		const above = box.height - rows * down + GAP$5;
-		const pitch = Math.min((box.width + GAP$5) / inRow, count === 1 ? Math.max(WIDEST_CLIENT$1, across) : 1.4 * across);
+		const above = box.height - rows * down + GAP$7;
+		const pitch = Math.min((box.width + GAP$7) / inRow, count === 1 ? Math.max(WIDEST_CLIENT$1, across) : 1.4 * across);
 		const columns = Math.ceil(count / perColumn);
-		const left = columns * across - GAP$5;
-		const top = box.y + (box.height + GAP$5 - Math.ceil(count / columns) * down) / 2;
+		const left = columns * across - GAP$7;
+		const top = box.y + (box.height + GAP$7 - Math.ceil(count / columns) * down) / 2;
 		return [{
 			clients: grid(inRow, pitch, box.x + box.width / 2, box.y + above),
 			rest: {
@@ -7354,8 +7385,8 @@ isOn: optional("figure", FLAG) },
 		const cell = cellOf(look);
 		const room = height - 10 - (isLand(zone) ? HEADINGS.line.height : 0);
 		const fitting = (free, one) => Math.max(1, Math.floor(free / one));
-		const clientHeight = CLIENTS.lines.height + GAP$5;
-		const clientsWidth = Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) * (CLIENTS.lines.width + (look.clientExtra ?? 0) + GAP$5);
+		const clientHeight = CLIENTS.lines.height + GAP$7;
+		const clientsWidth = Math.ceil(clients / fitting(servers > 0 ? room / 3 : room, clientHeight)) * (CLIENTS.lines.width + (look.clientExtra ?? 0) + GAP$7);
 		const isBeside = clients > 0 && room - clientHeight < cell.height;
 		const rows = fitting(room - (clients > 0 ? clientHeight : 0), cell.height);
 		const serversWidth = Math.max(Math.ceil(servers / rows), Math.min(3, Math.ceil(servers / 2))) * cell.width;
@@ -7365,16 +7396,16 @@ isOn: optional("figure", FLAG) },
 	}
 	/** The height of a zone of this width that has only clients. */
 	function stripHeight({ clients }, width, { clientExtra = 0 }) {
-		const perRow = Math.max(1, Math.floor((width - 10 + GAP$5) / (CLIENTS.line.width + clientExtra + GAP$5)));
-		return Math.ceil(clients.length / perRow) * (CLIENTS.line.height + GAP$5) - GAP$5 + 10;
+		const perRow = Math.max(1, Math.floor((width - 10 + GAP$7) / (CLIENTS.line.width + clientExtra + GAP$7)));
+		return Math.ceil(clients.length / perRow) * (CLIENTS.line.height + GAP$7) - GAP$7 + 10;
 	}
-	var PADDING$6, GAP$5, HEADINGS, CLIENTS, WIDEST_CLIENT$1, headingsFor;
+	var PADDING$7, GAP$7, HEADINGS, CLIENTS, WIDEST_CLIENT$1, headingsFor;
 	var init_seats = __esmMin((() => {
 		init_ring();
 		init_server_room();
 		init_zones();
-		PADDING$6 = 5;
-		GAP$5 = 4;
+		PADDING$7 = 5;
+		GAP$7 = 4;
 		/** The least sizes of a heading: one line, two lines, or a few signs. */
 		HEADINGS = {
 			line: {
@@ -7413,16 +7444,16 @@ isOn: optional("figure", FLAG) },
 	function layOutCluster(zones, size, isEnlarged = false, notesAt = () => 0, isSteady = false, clientExtra = 0) {
 		const arrangement = arrangementOf$1(zones);
 		const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${isSteady} ${clientExtra} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
-		const known = cache$4.get(key);
+		const known = cache$5.get(key);
 		if (known) return known;
-		if (cache$4.size >= MOST_CACHED$2) cache$4.clear();
+		if (cache$5.size >= MOST_CACHED$3) cache$5.clear();
 		const hasCaption = !isEnlarged && size.height >= 180;
 		const usual = SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS).map((look) => ({
 			...look,
 			notes: notesAt(look.r)
 		}));
 		const layout = {
-			...search(zones, size, hasCaption, (isSteady ? [...STEADY_SIZES, ...usual.filter(({ lines }) => lines === 0)] : usual).map((look) => ({
+			...search$1(zones, size, hasCaption, (isSteady ? [...STEADY_SIZES, ...usual.filter(({ lines }) => lines === 0)] : usual).map((look) => ({
 				...look,
 				clientExtra,
 				clientGap: isEnlarged && look.lines > 0 ? CLIENT_GAP$1 : 0
@@ -7430,10 +7461,10 @@ isOn: optional("figure", FLAG) },
 			arrangement,
 			hasCaption
 		};
-		cache$4.set(key, layout);
+		cache$5.set(key, layout);
 		return layout;
 	}
-	function search(zones, given, hasCaption, looks) {
+	function search$1(zones, given, hasCaption, looks) {
 		for (let scale = 1;; scale *= 1.15) {
 			const enlarged = (length) => Math.round(Math.max(1, length) * scale);
 			const placed = fitZones(zones, {
@@ -7553,8 +7584,8 @@ isOn: optional("figure", FLAG) },
 		const [one, other] = [groundOf(a, layout), groundOf(b, layout)];
 		return one !== other && one?.kind === "island" && other?.kind === "island";
 	}
-	var ENLARGED_RADIUS, CLIENT_GAP$1, cache$4, MOST_CACHED$2, arrangementOf$1, isPassage, sum$2, groundOf, centredIn;
-	var init_layout$1 = __esmMin((() => {
+	var ENLARGED_RADIUS, CLIENT_GAP$1, cache$5, MOST_CACHED$3, arrangementOf$1, isPassage, sum$2, groundOf, centredIn;
+	var init_layout$2 = __esmMin((() => {
 		init_geometry();
 		init_ring();
 		init_seats();
@@ -7564,8 +7595,8 @@ isOn: optional("figure", FLAG) },
 		ENLARGED_RADIUS = 29;
 		CLIENT_GAP$1 = 6;
 		/** The search takes about a millisecond, and playback asks for the same layout in every frame. A storyboard shows several at once. */
-		cache$4 = /* @__PURE__ */ new Map();
-		MOST_CACHED$2 = 32;
+		cache$5 = /* @__PURE__ */ new Map();
+		MOST_CACHED$3 = 32;
 		arrangementOf$1 = (zones) => zones.map((zone) => `${zone.kind} ${membersOf$1(zone).join(" ")}`).join();
 		/** Whether a zone has only clients that reach all islands. It gets no more room than they need. */
 		isPassage = ({ kind, servers }) => kind === "between" && servers.length === 0;
@@ -7618,7 +7649,7 @@ isOn: optional("figure", FLAG) },
 	}));
 	// www/diagrams/glide.ts
 	init_appearance();
-	init_layout$1();
+	init_layout$2();
 	init_lit_html();
 	init_directive();
 	/** What glides. */
@@ -7673,7 +7704,7 @@ isOn: optional("figure", FLAG) },
 	/** To be bound to any property of the diagram's element. */
 	var glide$1 = e$1(Glide), 
 	// www/diagrams/large-clusters.ts
-	MOST_STATES, alikeOf, shownName, spokenName, drawnCount, namesOrCount, summarize, summarizeBySide, lastSummaries, summaryOf, namesInFocus, subjectsOf$2, choose, stateOf, FAR_BEHIND, numberOf$2, groupBy, placesOf;
+	MOST_STATES, alikeOf, shownName, spokenName, drawnCount, namesOrCount, summarize, summarizeBySide, lastSummaries, summaryOf, namesInFocus, subjectsOf$2, choose, stateOf$1, FAR_BEHIND, numberOf$2, groupBy, placesOf;
 	var init_large_clusters = __esmMin((() => {
 		init_t();
 		init_engine();
@@ -7785,7 +7816,7 @@ isOn: optional("figure", FLAG) },
 			const others = frame.servers.filter((server) => !chosen.includes(server));
 			const sides = frame.groups ?? sitesOf(frame)?.groups ?? [];
 			const sideOf = ({ id }) => sides.findIndex((side) => side.includes(id));
-			const fine = groupBy(others, (server) => `${sideOf(server)} ${stateOf(server, frame)}`);
+			const fine = groupBy(others, (server) => `${sideOf(server)} ${stateOf$1(server, frame)}`);
 			const bySide = fine.length > MOST_STATES ? groupBy(others, (server) => `${sideOf(server)} ${server.up}`) : fine;
 			const groups = chosen.length + bySide.length > most ? groupBy(others, ({ up }) => String(up)) : bySide;
 			const largest = groups.reduce((a, b) => b.length > a.length ? b : a, []);
@@ -7804,7 +7835,7 @@ isOn: optional("figure", FLAG) },
 			].sort((a, b) => numberOf$2(a.id) - numberOf$2(b.id));
 		};
 		/** What must be the same in servers that are drawn as one. Small differences that pass are ignored. */
-		stateOf = (s, { servers }) => {
+		stateOf$1 = (s, { servers }) => {
 			const condition = [
 				s.up,
 				s.removed,
@@ -8170,7 +8201,7 @@ isOn: optional("figure", FLAG) },
     <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round$1(radius + margin)} />
     ${isWrong ? b`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}z" /><g class="violation-badge" transform="translate(${-margin + 1} ${-margin + 1}) scale(0.75)"><circle r="7" /><path d="M0 0${EXCLAMATION_MARK}" /></g>` : A$1}`;
 	}
-	var columnAt, columnCentre, cellAt, isInView, translate, label, OVERHANG$2, NAME_INSET, TWO_LINES, nameSize, nameEnd, TEXT_PADDING, dividerAt, cellWidth, termSize;
+	var columnAt, columnCentre, cellAt$1, isInView, translate, label, OVERHANG$2, NAME_INSET, TWO_LINES, nameSize, nameEnd, TEXT_PADDING, dividerAt, cellWidth, termSize;
 	var init_grid = __esmMin((() => {
 		init_lit_html();
 		init_geometry();
@@ -8180,7 +8211,7 @@ isOn: optional("figure", FLAG) },
 		columnAt = (index, { left, from, column, widened }) => round$1(left + (index - from) * column + extraWidth(widened, from, index));
 		columnCentre = (index, grid) => columnAt(index, grid) + sizedFor(index, grid).column / 2;
 		/** The corner of a cell within its row. */
-		cellAt = (index, grid) => ({
+		cellAt$1 = (index, grid) => ({
 			x: round$1(columnAt(index, grid) + (grid.column - grid.cell.width) / 2),
 			y: round$1((grid.row - grid.cell.height) / 2)
 		});
@@ -8223,7 +8254,7 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	var DETAILS_FONT, MIN_COLUMN_WIDTH, MIN_STACKED_WIDTH, columnsOf, logColumns, detailedColumns, lastIndexOf, firstIndexAtEnd, minLogsHeight;
-	var init_layout = __esmMin((() => {
+	var init_layout$1 = __esmMin((() => {
 		init_geometry();
 		init_grid();
 		/** The size of all texts in the logs that scroll, and what it adds to their row heads. */
@@ -8277,7 +8308,7 @@ isOn: optional("figure", FLAG) },
 		init_text_size();
 		init_types();
 		init_grid();
-		init_layout();
+		init_layout$1();
 		legendItems = (layers, frame, ui) => layers.flatMap((layer) => layer.legend?.(frame, ui) ?? []);
 		/** The items in the language of a figure; none if it hides the legend. */
 		styledLegend = (items, ui) => isHidden(ui, "legend") ? [] : items.map((item) => ({
@@ -8669,7 +8700,7 @@ isOn: optional("figure", FLAG) },
 		const [width, side] = [round$1(grid.cell.width - 8), round$1(grid.cell.height - 8)];
 		const corner = (x, y) => `a${r} ${r} 0 0 1 ${x} ${y}`;
 		const box = `h${width}${corner(r, r)}v${side}${corner(-4, r)}h${-width}${corner(-4, -4)}v${-side}${corner(r, -4)}z`;
-		return columns(grid).filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index)).map((index) => cellAt(index, grid)).map(({ x, y }) => `M${round$1(x + r)} ${y}${box}`).join("");
+		return columns(grid).filter((index) => index > (snapshot?.lastIndex ?? 0) && !cells.some((cell) => cell.index === index)).map((index) => cellAt$1(index, grid)).map(({ x, y }) => `M${round$1(x + r)} ${y}${box}`).join("");
 	}
 	/** One wide cell in place of all entries that a snapshot covers. */
 	function snapshotBlock(s, { grid, ui, dispatch }) {
@@ -8679,7 +8710,7 @@ isOn: optional("figure", FLAG) },
 		const name = labelOf$1(ui, "snapshot");
 		const term = isHidden(ui, "term-numbers") ? void 0 : lastTerm;
 		const isCramped = ui.isOnStage && grid.row - grid.cell.height < 7;
-		return b`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt(grid.from, grid))} @click=${dispatching(dispatch, {
+		return b`<g class="snapshot ${termClass(lastTerm)}" transform=${translate(cellAt$1(grid.from, grid))} @click=${dispatching(dispatch, {
 			type: "serverSelected",
 			id: s.id
 		})}>
@@ -8723,7 +8754,7 @@ isOn: optional("figure", FLAG) },
 			draw(s, view) {
 				const { grid } = view;
 				const shown = s.log.filter(({ index }) => isInView(index, grid));
-				return b`${grid.scrolls ? b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />` : A$1}${snapshotBlock(s, view)}${repeat(shown, ({ index }) => index % (grid.count + 1), (cell) => b`<g transform=${translate(cellAt(cell.index, grid))}>${entry$1(cell, s, view)}</g>`)}`;
+				return b`${grid.scrolls ? b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />` : A$1}${snapshotBlock(s, view)}${repeat(shown, ({ index }) => index % (grid.count + 1), (cell) => b`<g transform=${translate(cellAt$1(cell.index, grid))}>${entry$1(cell, s, view)}</g>`)}`;
 			},
 			legend: ({ protocol }) => [{
 				mark: sample("committed"),
@@ -8790,7 +8821,7 @@ isOn: optional("figure", FLAG) },
 			const { height } = grid.cell;
 			const isFull = height >= 24 && height < 32;
 			const isLow = height < 19 && (grid.scrolls || grid.row - height < 4);
-			let top = cellAt(1, grid).y - (grid.scrolls && !isFull ? 1 : 2.5);
+			let top = cellAt$1(1, grid).y - (grid.scrolls && !isFull ? 1 : 2.5);
 			let scale = height > 20 && !isFull ? "" : " scale(0.72)";
 			if (isLow) {
 				top += grid.scrolls ? -1 : 2;
@@ -8829,7 +8860,7 @@ isOn: optional("figure", FLAG) },
 	/** Gives a nextIndex beyond the end of a log something to point at. */
 	function emptyPlace(index, grid) {
 		const { width, height } = sizedFor(index, grid).cell;
-		return b`<rect class="empty" transform=${translate(cellAt(index, grid))} width=${width} height=${height} rx="4" />`;
+		return b`<rect class="empty" transform=${translate(cellAt$1(index, grid))} width=${width} height=${height} rx="4" />`;
 	}
 	/** Whether the leader is searching for the last entry that it shares with this follower, or sending what follows it. */
 	function isBeingRepaired(follower, leader, frame) {
@@ -8880,7 +8911,7 @@ isOn: optional("figure", FLAG) },
 			height: 15
 		} : grid.cell;
 		return removedFrom(s, ui).filter(({ index }) => isInView(index, grid)).map((entry) => {
-			const { x, y } = cellAt(entry.index, grid);
+			const { x, y } = cellAt$1(entry.index, grid);
 			const content = hasOnlyTerms || entry.text === "" ? { term: entry.term } : { texts: [textOf(entry, ui)] };
 			return struckOut([entry], content, {
 				x,
@@ -8923,7 +8954,7 @@ isOn: optional("figure", FLAG) },
 					texts: [textOf(entry, ui)]
 				}, {
 					x: left + DISTANCE + i * column + 2,
-					y: cellAt(first, grid).y
+					y: cellAt$1(first, grid).y
 				}, sized, ui);
 			});
 		} });
@@ -8943,7 +8974,7 @@ isOn: optional("figure", FLAG) },
 	init_selectable();
 	init_types();
 	init_grid();
-	init_layout();
+	init_layout$1();
 	init_legend();
 	/** This many of the entries that all have committed keep their full colour. */
 	var RECENT = 2;
@@ -9039,7 +9070,7 @@ isOn: optional("figure", FLAG) },
 	init_text_size();
 	init_entries();
 	init_grid();
-	init_layout();
+	init_layout$1();
 	init_rows$1();
 	/** Columns have room for this from the start, so that the first writes do not move them. */
 	var USUAL_TEXT = { text: "no-op" };
@@ -9385,7 +9416,7 @@ isOn: optional("figure", FLAG) },
 	init_cell_text();
 	init_entries();
 	init_grid();
-	init_layout();
+	init_layout$1();
 	init_legend();
 	init_rows$1();
 	var NEWS_COLUMN = 41;
@@ -9766,7 +9797,7 @@ isOn: optional("figure", FLAG) },
 		};
 		const best = pointOnPath(path, wanted);
 		if (isFree(best)) return best;
-		const steps = Math.ceil(Math.hypot(path.end.x - path.start.x, path.end.y - path.start.y) / STEP$2) || 1;
+		const steps = Math.ceil(Math.hypot(path.end.x - path.start.x, path.end.y - path.start.y) / STEP$3) || 1;
 		const places = Array.from({ length: steps + 1 }, (_, i) => i / steps).sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted)).map((share) => pointOnPath(path, share));
 		for (const aside of ASIDE) for (const { x, y, turn } of places) {
 			const angle = turn * Math.PI / 180;
@@ -9778,7 +9809,7 @@ isOn: optional("figure", FLAG) },
 			if (isFree(at)) return at;
 		}
 	}
-	var boxAround, STEP$2, ASIDE;
+	var boxAround, STEP$3, ASIDE;
 	var init_keep_clear = __esmMin((() => {
 		init_geometry();
 		boxAround = ({ x, y }, { width, height }) => ({
@@ -9788,7 +9819,7 @@ isOn: optional("figure", FLAG) },
 			height
 		});
 		/** The places that are tried: so far apart along a path, and so far beside it. The farthest clears a wide label such as "stale leader". */
-		STEP$2 = 3;
+		STEP$3 = 3;
 		ASIDE = [
 			0,
 			10,
@@ -9880,7 +9911,7 @@ isOn: optional("figure", FLAG) },
 	}
 	/** An arrow starts and ends beyond the texts that are in the way of its ends. It starts within `reach` of its sender. */
 	function clearPart(path, texts, reach = 1e400) {
-		const points = SAMPLES$1.map((t) => pointOnPath(path, t));
+		const points = SAMPLES$2.map((t) => pointOnPath(path, t));
 		const last = points.findLastIndex((at) => !texts.some((box) => overlap$2(box, boxAround(at, TIP))));
 		const hidesStart = (at) => Math.hypot(at.x - path.start.x, at.y - path.start.y) < reach && texts.some((box) => !box.isOnArrow && overlap$2(box, boxAround(at, {
 			width: 2,
@@ -9940,14 +9971,14 @@ isOn: optional("figure", FLAG) },
 			}
 		}
 	}
-	var SAMPLES$1, TIP, shores, withoutServers, discAround, NEAR_CLIENT, BELOW_SERVER;
+	var SAMPLES$2, TIP, shores, withoutServers, discAround, NEAR_CLIENT, BELOW_SERVER;
 	var init_arrow_paths = __esmMin((() => {
-		init_layout$1();
+		init_layout$2();
 		init_zones();
 		init_geometry();
 		init_keep_clear();
 		init_segments();
-		SAMPLES$1 = Array.from({ length: 25 }, (_, i) => i / 24);
+		SAMPLES$2 = Array.from({ length: 25 }, (_, i) => i / 24);
 		/** The room for an arrowhead or a cross, in any direction. */
 		TIP = {
 			width: 14,
@@ -10498,8 +10529,8 @@ isOn: optional("figure", FLAG) },
 		const { names } = layout;
 		const [sender, receiver] = [names[from], names[to]];
 		if (sender === void 0 || receiver === void 0) return null;
-		const paths = cache$3.get(layout) ?? [];
-		cache$3.set(layout, paths);
+		const paths = cache$4.get(layout) ?? [];
+		cache$4.set(layout, paths);
 		paths[from * names.length + to] ??= findPath(layout, sender, receiver);
 		return paths[from * names.length + to];
 	}
@@ -10511,7 +10542,7 @@ isOn: optional("figure", FLAG) },
 			...arch,
 			endsAtShore: false
 		};
-		const [start, end] = island ? shorten(a.at, exitPoint(island.box, a.at, b.at), a.distance, 0) : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
+		const [start, end] = island ? shorten(a.at, shoreOf(island.box, a.at, b.at), a.distance, 0) : shorten(a.at, b.at, a.distance, b.distance, SIDE_OFFSET);
 		const others = layout.servers.filter((_, i) => ![from, to].includes(layout.names[i]));
 		return {
 			...pathAround(start, end, others, layout.r + 10),
@@ -10544,15 +10575,17 @@ isOn: optional("figure", FLAG) },
 			distance: 4
 		};
 	}
-	var SIDE_OFFSET, cache$3, pathOf;
+	var SIDE_OFFSET, cache$4, pathOf, shoreOf;
 	var init_message_paths = __esmMin((() => {
 		init_geometry();
-		init_layout$1();
+		init_layout$2();
 		/** How far a message keeps to the right of its link, so that the two directions do not overlap. */
 		SIDE_OFFSET = 4;
-		cache$3 = /* @__PURE__ */ new WeakMap();
+		cache$4 = /* @__PURE__ */ new WeakMap();
 		/** The same by names. */
 		pathOf = (layout, { from, to }) => messagePath(layout, layout.names.indexOf(from), layout.names.indexOf(to));
+		/** A partition can also run through a region. */
+		shoreOf = (box, from, to) => isInBox(to, box) ? interpolate(from, to, .5) : exitPoint(box, from, to);
 	}));
 	// www/diagrams/cluster/client.ts
 	/** What the operation is about, and its state as a word and as a sign. */
@@ -10607,7 +10640,7 @@ isOn: optional("figure", FLAG) },
 		if (!op) return [labelOf$1(ui, "idle")];
 		const [subject, state, sign] = partsOf$3(op, ui);
 		const word = labelOf$1(ui, state);
-		const whole = room.width - PADDING$5;
+		const whole = room.width - PADDING$6;
 		const besideName = whole - nameWidth(client, ui);
 		const fits = (text) => textWidth(text) <= besideName;
 		const words = client.waiting > 0 ? [
@@ -10659,7 +10692,7 @@ isOn: optional("figure", FLAG) },
     ${second && b`<text class="operation" y="11">${second}</text>`}
   </g>`;
 	}
-	var PADDING$5, ONE_LINE, nameWidth, USUAL_NAME_WIDTH, extraForNames, isLost$2, widthOf$1;
+	var PADDING$6, ONE_LINE, nameWidth, USUAL_NAME_WIDTH, extraForNames, isLost$2, widthOf$1;
 	var init_client = __esmMin((() => {
 		init_lit_html();
 		init_t();
@@ -10671,7 +10704,7 @@ isOn: optional("figure", FLAG) },
 		init_spotlight$1();
 		init_text_size();
 		init_message_paths();
-		PADDING$5 = 14;
+		PADDING$6 = 14;
 		ONE_LINE = 24;
 		/** The width of the name, with the space after it. */
 		nameWidth = ({ id }, ui) => textWidth(nameOf$1(ui, id), 11, true) + 3;
@@ -10680,7 +10713,7 @@ isOn: optional("figure", FLAG) },
 		/** How much wider than usual the clients must be for the longest of their names. */
 		extraForNames = (clients, ui) => Math.max(0, ...clients.map((one) => Math.ceil(nameWidth(one, ui)) - USUAL_NAME_WIDTH));
 		isLost$2 = ({ op }, { spotlight }) => spotlight?.lostWrites?.some((write) => write.op === op) ?? false;
-		widthOf$1 = (client, [first = "", second = ""], room, ui) => Math.floor(clamp$1(Math.max(nameWidth(client, ui) + textWidth(first), textWidth(second)) + PADDING$5 + 6, 60, room.width));
+		widthOf$1 = (client, [first = "", second = ""], room, ui) => Math.floor(clamp$1(Math.max(nameWidth(client, ui) + textWidth(first), textWidth(second)) + PADDING$6 + 6, 60, room.width));
 	}));
 	// www/embed/headless/lazy.ts
 	var Lazy;
@@ -10690,9 +10723,9 @@ isOn: optional("figure", FLAG) },
 		};
 	})), 
 	// www/diagrams/cluster/gesture-reach.ts
-	nearestServer;
+	nearestServer$1;
 	var init_gesture_reach = __esmMin((() => {
-		nearestServer = (at, { servers }) => {
+		nearestServer$1 = (at, { servers }) => {
 			const distances = servers.map((p) => Math.hypot(at.x - p.x, at.y - p.y));
 			const distance = Math.min(...distances);
 			return {
@@ -10721,7 +10754,7 @@ isOn: optional("figure", FLAG) },
 		init_large_clusters();
 		init_selectable();
 		init_gesture_reach();
-		init_layout$1();
+		init_layout$2();
 		init_partition_sides();
 		init_zones();
 		giving = (commands, hint) => ({
@@ -10784,7 +10817,7 @@ isOn: optional("figure", FLAG) },
 			const { servers, grounds, r } = layout;
 			const [first = at, second = first] = servers;
 			const middle = interpolate(first, second, .5);
-			const isNear = nearestServer(at, layout).distance < 2 * r || Math.hypot(at.x - middle.x, at.y - middle.y) < 2 * r;
+			const isNear = nearestServer$1(at, layout).distance < 2 * r || Math.hypot(at.x - middle.x, at.y - middle.y) < 2 * r;
 			return grounds.length === 1 && (isNear || isWithin$1(at, servers));
 		};
 		/**
@@ -10833,7 +10866,7 @@ isOn: optional("figure", FLAG) },
 	init_lazy();
 	init_geometry();
 	init_gesture_reach();
-	init_layout$1();
+	init_layout$2();
 	init_preload_helper();
 	var GESTURE_EFFECTS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_gesture_effects(), gesture_effects_exports)), void 0, {}.url));
 	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
@@ -10876,7 +10909,7 @@ isOn: optional("figure", FLAG) },
 		});
 	};
 	var gestureAt = (at, { frame, layout }) => {
-		const nearest = nearestServer(at, layout);
+		const nearest = nearestServer$1(at, layout);
 		const server = frame.servers[nearest.i];
 		if (server && nearest.distance < layout.r) return {
 			type: "line",
@@ -10947,7 +10980,7 @@ isOn: optional("figure", FLAG) },
 	};
 	/** The server or client at which a line from `from` may end here. Clients are linked to servers only. */
 	var targetOf = (from, at, { frame, layout }) => {
-		const nearest = nearestServer(at, layout);
+		const nearest = nearestServer$1(at, layout);
 		const server = nearest.distance < layout.r + TIMER_REACH ? frame.servers[nearest.i]?.id : void 0;
 		if (server !== void 0) return server === from ? null : server;
 		if (from.startsWith("C")) return null;
@@ -11085,7 +11118,7 @@ isOn: optional("figure", FLAG) },
 		});
 		return lines && b`<path class="bridge" d=${lines.join("")} />`;
 	}
-	var LINE$4, lineAt, headingBoxes, islands;
+	var LINE$5, lineAt, headingBoxes, islands;
 	var init_islands = __esmMin((() => {
 		init_lit_html();
 		init_t();
@@ -11096,15 +11129,15 @@ isOn: optional("figure", FLAG) },
 		init_large_clusters();
 		init_selectable();
 		init_text_size();
-		init_layout$1();
+		init_layout$2();
 		init_partition_sides();
 		init_sites();
 		init_zones();
 		/** The height of a line in a heading. */
-		LINE$4 = 13;
+		LINE$5 = 13;
 		lineAt = ({ x, y, width }, line) => ({
 			x: round$1(x + width / 2),
-			y: round$1(y + 11 + line * LINE$4)
+			y: round$1(y + 11 + line * LINE$5)
 		});
 		headingBoxes = (all) => [...all].flatMap(([{ heading }, census]) => headingLines(census, heading).map((line, i) => lineBox(lineAt(heading, i), textWidth(line, 11, true))));
 		/** The islands. `target` is the one on which a dragged server or client would land. */
@@ -11148,7 +11181,7 @@ isOn: optional("figure", FLAG) },
 		init_selectable();
 		init_spotlight$1();
 		init_types();
-		init_layout$1();
+		init_layout$2();
 		init_message_paths();
 		init_partition_sides();
 		/** Describes a link: whole, cut in this direction, cut in the other one, cut in both. */
@@ -11165,7 +11198,7 @@ isOn: optional("figure", FLAG) },
 		/**
 		* Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
 		* the selected server are in the tab order. On the stage, an idle link shows only while the reader points at the cluster,
-		* or has selected one of its servers.
+		* or has selected one of its servers. Between regions, one arc stands for all links.
 		*/
 		links = ({ frame, layout, ui, dispatch }, texts) => frame.servers.flatMap((one, i) => frame.servers.slice(i + 1).flatMap((other) => {
 			const { selection, isOnStage } = ui;
@@ -11178,7 +11211,7 @@ isOn: optional("figure", FLAG) },
 			const cutState = (isBlocked(from, to, frame) ? 1 : 0) + (isBlocked(to, from, frame) ? 2 : 0);
 			const isChosen = selection?.type === "link" && joins(selection, from, to);
 			const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
-			const isIdle = hasLinkLayer(ui) || isOnStage && cutState === 0 && !isMarked && !isNear && !frame.messages.some((m) => joins(m, from, to));
+			const isIdle = hasLinkLayer(ui) || cutState === 0 && !isMarked && !isNear && (layout.arch !== void 0 || isOnStage && !frame.messages.some((m) => joins(m, from, to)));
 			const select = dispatching(dispatch, {
 				type: "linkSelected",
 				from,
@@ -11602,6 +11635,7 @@ isOn: optional("figure", FLAG) },
 		];
 		const layers = [];
 		for (const layer of [
+			ui.regions ?? [],
 			ui.annotations ?? [],
 			ui.appearance?.layers ?? [],
 			ui.stop?.layer ?? []
@@ -11610,7 +11644,7 @@ isOn: optional("figure", FLAG) },
 			layers.push(placed);
 			boxes.push(...placed.boxes);
 		}
-		if (ui.annotations) layers.push(...layers.splice(0, 1));
+		if (ui.annotations) layers.push(...layers.splice(ui.regions ? 1 : 0, 1));
 		return {
 			labels,
 			lands,
@@ -12169,14 +12203,14 @@ isOn: optional("figure", FLAG) },
 	init_selectable();
 	init_client();
 	init_islands();
-	init_layout$1();
+	init_layout$2();
 	init_links$1();
 	init_message_paths();
 	init_partition_sides();
 	init_server_labels();
 	init_zones();
 	/** Where the diagram has the servers and clients of this frame. */
-	var layoutOf$2 = (whole, ui) => ui.annotations?.layOutCluster(whole, ui) ?? ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ?? layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r), ui.isSteady, extraForNames(whole.clients, ui));
+	var layoutOf$2 = (whole, ui) => ui.regions?.layOut?.(whole, ui.size.cluster, ui) ?? ui.annotations?.layOutCluster(whole, ui) ?? ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ?? layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r), ui.isSteady, extraForNames(whole.clients, ui));
 	function sceneOf(whole, ui, dispatch) {
 		const summary = summarizeBySide(ui.stop?.shownPart(whole) ?? whole, ui);
 		const visible = isHidden(ui, "heartbeats") ? withoutHeartbeats(summary) : summary;
@@ -12206,6 +12240,7 @@ isOn: optional("figure", FLAG) },
 			ui.selection,
 			ui.partitionChoice,
 			ui.site,
+			ui.regions,
 			ui.pickable,
 			ui.gesture,
 			ui.highlight,
@@ -12389,11 +12424,11 @@ isOn: optional("figure", FLAG) },
 		};
 		const rows = Math.ceil(zone.servers.length / most);
 		const columns = Math.ceil(zone.servers.length / Math.max(1, rows));
-		const clientWidth = zone.clients.length > 0 ? Math.min(CLIENT.width + (look.clientExtra ?? 0), WIDEST_CLIENT) : 0;
-		const width = Math.max(columns * cell.width, clientWidth, textWidth(zone.title ?? "", TITLE$1.size, true));
+		const clientWidth = zone.clients.length > 0 ? Math.min(CLIENT$1.width + (look.clientExtra ?? 0), WIDEST_CLIENT) : 0;
+		const width = Math.max(columns * cell.width, clientWidth, textWidth(zone.title ?? "", TITLE$3.size, true));
 		const clientColumns = Math.max(1, Math.floor(width / Math.max(1, clientWidth)));
-		const clientsHeight = Math.ceil(zone.clients.length / clientColumns) * CLIENT.height;
-		const distance = rows > 0 && clientsHeight > 0 ? CLIENT.distance : 0;
+		const clientsHeight = Math.ceil(zone.clients.length / clientColumns) * CLIENT$1.height;
+		const distance = rows > 0 && clientsHeight > 0 ? CLIENT$1.distance : 0;
 		const height = (rows > 0 || isLand(zone) ? head : 0) + rows * cell.height + distance + clientsHeight;
 		return {
 			zone,
@@ -12408,7 +12443,7 @@ isOn: optional("figure", FLAG) },
 	}
 	function planOf$1(zones, most, look, width, ui) {
 		let head = HEADROOM$1;
-		if (zones.some(isLand)) head = HEADING_HEIGHT + (zones.some(({ title }) => title) ? TITLE$1.height : 4);
+		if (zones.some(isLand)) head = HEADING_HEIGHT + (zones.some(({ title }) => title) ? TITLE$3.height : 4);
 		const margins = leftRoom(zones, width, ui) + 2;
 		const bands = [];
 		for (const zone of zones) {
@@ -12505,20 +12540,20 @@ isOn: optional("figure", FLAG) },
 				y: top + row * pitch.height
 			};
 		});
-		const top = box.y + PADDING$4;
+		const top = box.y + PADDING$5;
 		const server = {
 			...cell,
 			width: Math.min(width / columns, Math.max(WIDEST_PITCH, cell.width))
 		};
 		const client = {
-			...CLIENT,
+			...CLIENT$1,
 			width: width / Math.min(clientColumns, zone.clients.length)
 		};
-		const clients = centres(zone.clients.length, clientColumns, client, box.y + box.height - PADDING$4 - clientsHeight);
+		const clients = centres(zone.clients.length, clientColumns, client, box.y + box.height - PADDING$5 - clientsHeight);
 		return {
 			heading: {
-				x: box.x + PADDING$4,
-				y: top + (zone.title ? TITLE$1.height : 0),
+				x: box.x + PADDING$5,
+				y: top + (zone.title ? TITLE$3.height : 0),
 				width,
 				height: HEADING_HEIGHT
 			},
@@ -12559,22 +12594,22 @@ isOn: optional("figure", FLAG) },
 			}
 		};
 	}
-	var PADDING$4, TITLE$1, HEADING_HEIGHT, CLIENT, WIDEST_CLIENT, HEADROOM$1, ARCH_ROOM, WIDEST_PITCH, sum$1, roomFor$1, NARROW$2, leftRoom, hasArrowLayer, bandWidth, bandHeight$1, overflowOf, LONG_ROW;
+	var PADDING$5, TITLE$3, HEADING_HEIGHT, CLIENT$1, WIDEST_CLIENT, HEADROOM$1, ARCH_ROOM, WIDEST_PITCH, sum$1, roomFor$1, NARROW$2, leftRoom, hasArrowLayer, bandWidth, bandHeight$1, overflowOf, LONG_ROW;
 	var init_rows = __esmMin((() => {
-		init_layout$1();
+		init_layout$2();
 		init_server_room();
 		init_zones();
 		init_geometry();
 		init_text_size();
 		init_server_looks();
-		PADDING$4 = 5;
-		TITLE$1 = {
+		PADDING$5 = 5;
+		TITLE$3 = {
 			size: 13,
 			height: 20
 		};
 		HEADING_HEIGHT = 16;
 		/** A client with the space around it, and the way that its messages have to the servers. */
-		CLIENT = {
+		CLIENT$1 = {
 			width: 126,
 			height: 28,
 			distance: 14
@@ -12605,7 +12640,7 @@ isOn: optional("figure", FLAG) },
 	}));
 	// www/diagrams/appearance/label-room.ts
 	init_quorum();
-	init_layout$1();
+	init_layout$2();
 	init_server_room();
 	init_text_size();
 	init_rows();
@@ -12658,18 +12693,18 @@ isOn: optional("figure", FLAG) },
 	init_text_size();
 	var FONT_SIZE$10 = 12;
 	var LINE_HEIGHT$4 = 15;
-	var PADDING$3 = {
+	var PADDING$4 = {
 		x: 5,
 		y: 3
 	};
 	var CORNER$2 = 5;
 	/** Wraps the text, and never shortens it. */
 	function annotationLabel(text, maxWidth) {
-		const lines = balanced(text, maxWidth - 2 * PADDING$3.x, FONT_SIZE$10);
+		const lines = balanced(text, maxWidth - 2 * PADDING$4.x, FONT_SIZE$10);
 		return {
 			lines,
-			width: Math.ceil(Math.max(0, ...lines.map((line) => textWidth(line, FONT_SIZE$10)))) + 2 * PADDING$3.x,
-			height: lines.length * LINE_HEIGHT$4 + 2 * PADDING$3.y
+			width: Math.ceil(Math.max(0, ...lines.map((line) => textWidth(line, FONT_SIZE$10)))) + 2 * PADDING$4.x,
+			height: lines.length * LINE_HEIGHT$4 + 2 * PADDING$4.y
 		};
 	}
 	/** Whether the label is too narrow for one of its words. Chinese and Japanese can break between any letters. */
@@ -12687,7 +12722,7 @@ isOn: optional("figure", FLAG) },
 	/** `spoken` is for screen readers (spoken.ts), and `pointer` is path data. */
 	function drawAnnotation(label, spoken, pointer = "") {
 		const { x, y, width, height, lines } = label;
-		const baseline = y + PADDING$3.y + FONT_SIZE$10 - .3;
+		const baseline = y + PADDING$4.y + FONT_SIZE$10 - .3;
 		return b`<g class="annotation" role="img" aria-label=${spoken}>
     ${pointer ? b`<path d=${pointer} />` : A$1}
     <rect x=${round$1(x)} y=${round$1(y)} width=${width} height=${height} rx=${CORNER$2} />
@@ -12919,7 +12954,7 @@ isOn: optional("figure", FLAG) },
 	init_arrow_paths();
 	init_rows();
 	init_appearance();
-	init_layout$1();
+	init_layout$2();
 	init_links$1();
 	init_message_paths();
 	init_server_room();
@@ -13403,7 +13438,7 @@ isOn: optional("figure", FLAG) },
 	init_lit_html();
 	init_geometry();
 	init_grid();
-	init_layout();
+	init_layout$1();
 	var BRACKET = 5;
 	/** The logs draw `own`, and have room for each of `reserved` as well. */
 	function annotateLogs(own, reserved, frame, ui) {
@@ -13899,13 +13934,13 @@ isOn: optional("figure", FLAG) },
 	/** An element and its descendants, one element per line, without elements of the classes in `excluded`. */
 	function svgLines(element, classNames, excluded = []) {
 		const lines = [];
-		write(element, 0, lines, {
+		write$1(element, 0, lines, {
 			classNames,
 			excluded: /* @__PURE__ */ new Set([...INPUT_ONLY, ...excluded])
 		});
 		return lines;
 	}
-	function write(element, depth, lines, options) {
+	function write$1(element, depth, lines, options) {
 		if ((element.getAttribute("class")?.split(" ") ?? []).some((name) => options.excluded.has(name)) || isEmpty$1(element)) return;
 		const className = options.classNames?.classOf(element);
 		if (className === null) return;
@@ -13915,7 +13950,7 @@ isOn: optional("figure", FLAG) },
 		else if (element.firstElementChild === null) lines.push(`${start}/>`);
 		else {
 			const before = lines.push(`${start}>`);
-			for (const child of element.children) write(child, depth + 1, lines, options);
+			for (const child of element.children) write$1(child, depth + 1, lines, options);
 			if (lines.length === before) lines.pop();
 			else lines.push(`${" ".repeat(depth)}</${name}>`);
 		}
@@ -14952,7 +14987,7 @@ ${[...lines, ...below].join("\n")}
 		return listOf$1(shortList(names).map((name) => name.includes("–") ? phraseOf("#–#", ...name.split("–").map(named$5)) : named$5(name)));
 	}
 	/** How many of the voters are counted: `two of five votes`. During joint consensus, `two of three old and one of three new voters`. */
-	function shareOf(sets, noun = "any") {
+	function shareOf$1(sets, noun = "any") {
 		const [current, old] = sets.map(({ counted, voters }) => [counted.length, voters.length].map(numberOf$1));
 		if (!current) return "";
 		if (!old) return phraseOf(SHARES$1[noun], ...current);
@@ -15164,6 +15199,14 @@ ${[...lines, ...below].join("\n")}
 			claims: [...claims, mentions$1(...idsOf([...servers, ...clients]))]
 		};
 	}
+	/** Begins a clause with the regions whose servers are all down. */
+	function withLostRegions({ regions = [], servers }, clause) {
+		const lost = regions.filter(({ members }) => {
+			const own = servers.filter(({ id }) => members.includes(id));
+			return own.length > 0 && own.every(({ up }) => !up);
+		});
+		return lost.length > 0 ? phraseOf("with # down, #", listOf$1(lost.map(({ name }) => named$5(name))), clause) : clause;
+	}
 	/** A leader has a client's write, and too few servers for it. */
 	function stuckWrite(frame) {
 		if (badTiming(frame.settings)?.doLeadersLast === false) return null;
@@ -15171,7 +15214,7 @@ ${[...lines, ...below].join("\n")}
 			const { id, log, commitIndex, configuration } = server;
 			const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === "command");
 			if (!entry || hasMajority(frame, id)) continue;
-			const reached = shareOf(majorities(configuration, reachedBy(frame, server.id)), "servers");
+			const reached = shareOf$1(majorities(configuration, reachedBy(frame, server.id)), "servers");
 			const able = ableLeader(frame);
 			const other = able && able.term > server.term ? able.id : void 0;
 			return {
@@ -15199,7 +15242,7 @@ ${[...lines, ...below].join("\n")}
 		const sets = majorities(frame.configuration, running);
 		const voters = sets.flatMap(({ counted }) => counted);
 		const leaders = idsOf(leadersOf$1(frame));
-		const clause = isMajority$1(sets) ? phraseOf(frame.groups ? "no side of the split has a majority of running servers" : "no server reaches a majority") : phraseOf(verb(voters, "only # is up: not a majority", "only # are up: not a majority"), shareOf(sets, "servers"));
+		const clause = isMajority$1(sets) ? phraseOf(frame.groups ? "no side of the split has a majority of running servers" : "no server reaches a majority") : withLostRegions(frame, phraseOf(verb(voters, "only # is up: not a majority", "only # are up: not a majority"), shareOf$1(sets, "servers")));
 		const aside = leaders.length > 0 ? phraseOf(verb(leaders, "# still acts as leader, but can commit nothing", "# still act as leader, but can commit nothing"), namesOf$1(leaders)) : phraseOf("nobody can be elected, and nothing can be committed");
 		return {
 			...narrated(clause, aside),
@@ -15237,7 +15280,7 @@ ${[...lines, ...below].join("\n")}
 		const reached = reachedBy(frame, leader.id);
 		const sets = majorities(leader.configuration, reached);
 		const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
-		const aside = phraseOf("# are still a majority", shareOf(sets, "servers"));
+		const aside = withLostRegions(frame, phraseOf("# are still a majority", shareOf$1(sets, "servers")));
 		return {
 			...narrated(clause, !isAll && isMajority$1(sets) ? aside : null),
 			repeatsAnalysis: true,
@@ -15645,12 +15688,12 @@ ${[...lines, ...below].join("\n")}
 			default: return "story";
 		}
 	}
-	var MOST_CACHED$1, FATE_SEARCH_LIMIT, SEARCH_LIMIT, VOTE_NOTES, TraceReader, isLargeCluster, isRoutine$3;
+	var MOST_CACHED$2, FATE_SEARCH_LIMIT, SEARCH_LIMIT, VOTE_NOTES, TraceReader, isLargeCluster, isRoutine$3;
 	var init_trace_reader = __esmMin((() => {
 		init_engine();
 		init_scenario();
 		/** The number of events that are cached. The oldest chunks are dropped first. */
-		MOST_CACHED$1 = 32768;
+		MOST_CACHED$2 = 32768;
 		/** How many events the search for a message's fate reads, from the event that sent it. */
 		FATE_SEARCH_LIMIT = 8e3;
 		/** How many events a search reads per requested event. Without a limit, a long stretch without matching events would block the page. */
@@ -15733,7 +15776,7 @@ ${[...lines, ...below].join("\n")}
 				this.#chunks.delete(number);
 				this.#chunks.set(number, chunk);
 				const oldest = this.#chunks.keys().next();
-				if (this.#chunks.size * this.#chunkSize > MOST_CACHED$1 && !oldest.done) this.#chunks.delete(oldest.value);
+				if (this.#chunks.size * this.#chunkSize > MOST_CACHED$2 && !oldest.done) this.#chunks.delete(oldest.value);
 				return chunk;
 			}
 		};
@@ -15854,7 +15897,7 @@ ${[...lines, ...below].join("\n")}
 	// www/stage/moves/run-moves.ts
 	/** All moves of a run, including those that are ahead of the playhead. */
 	function movesOf(scenario) {
-		let found = cache$2.get(scenario);
+		let found = cache$3.get(scenario);
 		if (!found) {
 			const { fork, script } = scenario;
 			const past = script.filter(({ atUs, command }, i) => !isWithoutEffect(command) && (!fork || (fork.isTimed ? i < fork.pastCommands : atUs <= fork.atUs)));
@@ -15863,7 +15906,7 @@ ${[...lines, ...below].join("\n")}
 				start: past.slice(0, length),
 				moves: withGroups([...groupByTime(past.slice(length)), ...typedMoves(scenario)], scenario)
 			};
-			cache$2.set(scenario, found);
+			cache$3.set(scenario, found);
 		}
 		return found;
 	}
@@ -15934,14 +15977,14 @@ ${[...lines, ...below].join("\n")}
 		const isSetup = hasElection ? isWrite : command.type === "timeout";
 		return atZero.length + (isSetup ? 1 : 0);
 	}
-	var SETUP_US, cache$2;
+	var SETUP_US, cache$3;
 	var init_run_moves = __esmMin((() => {
 		init_scenario();
 		init_settings$2();
 		init_partition();
 		/** No election timer fires before this time by default, so an earlier `timeout` only chooses the first leader. */
 		SETUP_US = DEFAULTS["election-timeout"].minUs;
-		cache$2 = /* @__PURE__ */ new WeakMap();
+		cache$3 = /* @__PURE__ */ new WeakMap();
 	}));
 	// www/stage/state/move-window.ts
 	/** The periods with messages that tell something new. A heartbeat does not, nor does what a leader keeps sending to a silent follower. */
@@ -17144,7 +17187,7 @@ ${[...lines, ...below].join("\n")}
 	var stageFrame;
 	var init_frames = __esmMin((() => {
 		init_sliced();
-		init_layout();
+		init_layout$1();
 		/** The frame at a session's playhead, with as much of the logs as the stage has. */
 		stageFrame = (session, logFrom) => session.frame(logFrom ?? 0, 15);
 	}));
@@ -17435,7 +17478,7 @@ ${[...lines, ...below].join("\n")}
 	var timeInCase = (form, index, atUs) => form.kind === "lockstep" ? form.lockstep.timeIn(index, atUs) : atUs;
 	// www/features/figures/layout/panels.ts
 	init_appearance();
-	init_layout();
+	init_layout$1();
 	init_caption();
 	init_say_lines();
 	init_results();
@@ -18579,6 +18622,1166 @@ ${[...lines, ...below].join("\n")}
 		const first = Math.max(0, sentences.findLastIndex(({ atUs }) => atUs <= clip.fromUs));
 		return sentences.slice(first).filter(({ atUs }) => atUs <= clip.toUs || hasInputs(scene));
 	}
+	// www/diagrams/regions/cards.ts
+	/** The title, the servers in rows of up to `most`, and the clients. */
+	function cardOf$1({ title = "", servers, clients }, look, most) {
+		const cell = cellOf(look);
+		const rows = Math.ceil(servers.length / most);
+		const columns = Math.ceil(servers.length / Math.max(1, rows));
+		const extra = look.clientExtra ?? 0;
+		const shape = columns * cell.width >= CLIENT.line.width + extra ? CLIENT.line : look.lines === 0 ? CLIENT.signs : CLIENT.lines;
+		const client = {
+			width: shape.width + extra,
+			height: shape.height + PADDING$3
+		};
+		const titleWidth = Math.min(WIDEST_TITLE, textWidth(title, TITLE$2.size, true) + PADDING$3);
+		const inner = Math.max(columns * cell.width, clients.length > 0 ? client.width : 0, titleWidth);
+		const clientsInRow = Math.floor((inner + PADDING$3) / (client.width + PADDING$3));
+		const clientsTop = TITLE$2.height + rows * cell.height + (rows === 0 ? PADDING$3 : 0);
+		const clientRows = Math.ceil(clients.length / Math.max(1, clientsInRow));
+		const width = inner + 8;
+		/** The middle of the item `i`, if each row is centred. */
+		function middleOf(i, count, perRow, pitch) {
+			const inRow = Math.min(perRow, count - Math.floor(i / perRow) * perRow);
+			return width / 2 + (i % perRow - (inRow - 1) / 2) * pitch;
+		}
+		const seatsAt = ({ x, y }) => ({
+			heading: {
+				x,
+				y: y - 15,
+				width,
+				height: 15
+			},
+			servers: servers.map((_, i) => ({
+				x: x + middleOf(i, servers.length, columns, cell.width),
+				y: y + TITLE$2.height + Math.floor(i / columns) * cell.height + cell.top
+			})),
+			clients: clients.map((_, i) => {
+				const room = (inner + PADDING$3) / Math.min(clientsInRow, clients.length) - PADDING$3;
+				return {
+					x: x + middleOf(i, clients.length, clientsInRow, room + PADDING$3) - room / 2,
+					y: y + clientsTop + Math.floor(i / clientsInRow) * client.height,
+					width: room,
+					height: shape.height
+				};
+			})
+		});
+		return {
+			width,
+			height: clientsTop + clientRows * client.height + 2,
+			seatsAt
+		};
+	}
+	/**
+	* Places each card as near to its target as the others allow; `null` if one has no room. With `arePins`, the cards stand beside their
+	* targets where they can, on the side that faces away from the others.
+	*/
+	function placeNear(cards, targets, area, arePins) {
+		const pins = targets.map(({ x, y }) => ({
+			x,
+			y,
+			width: 0,
+			height: 0
+		}));
+		/** It is asked thousands of times, so it gives up once a place costs more than `least`. */
+		function cost(box, target, others, least) {
+			const middle = middleOf(box);
+			let sum = distance(middle, target);
+			if (arePins) {
+				const away = distance(nearestIn(box, target), target);
+				if (away > FURTHEST * area.width) return 1e400;
+				sum = .4 * sum + away - .15 * Math.abs(middle.x - area.width / 2);
+			}
+			if (sum >= least) return 1e400;
+			const outer = withHeading(box);
+			for (const pin of arePins ? pins : []) if (pin === target && isInBox(pin, box)) sum += COVERED_PIN;
+			else if (gapBetween(outer, pin) < PIN_ROOM) return 1e400;
+			for (const other of others) {
+				const gap = gapBetween(outer, other);
+				if (gap < GAP$6.least) return 1e400;
+				sum += 2 * Math.max(0, GAP$6.easy - gap);
+			}
+			return sum;
+		}
+		const boxes = /* @__PURE__ */ new Map();
+		const fromMiddle = (i) => Math.abs((targets[i]?.x ?? 0) - area.width / 2);
+		const order = [...cards.keys()].sort((a, b) => fromMiddle(b) - fromMiddle(a));
+		for (const i of [...order, ...order]) {
+			const [{ width, height }, target] = [cards[i], pins[i]];
+			boxes.delete(i);
+			const others = Array.from(boxes.values(), withHeading);
+			const xs = stepsWithin(1, area.width - width - 1);
+			let least = 1e400;
+			for (const y of stepsWithin(15, area.height - height - 1)) for (const x of xs) {
+				const box = {
+					x,
+					y,
+					width,
+					height
+				};
+				const price = cost(box, target, others, least);
+				if (price >= least) continue;
+				least = price;
+				boxes.set(i, box);
+			}
+			if (least === 1e400) return null;
+		}
+		return cards.map((_, i) => boxes.get(i));
+	}
+	/** Even steps that include both ends. */
+	function stepsWithin(from, to) {
+		if (to < from) return [];
+		const count = Math.max(1, Math.round((to - from) / STEP$2));
+		return Array.from({ length: count + 1 }, (_, i) => Math.round(from + (to - from) * i / count));
+	}
+	/** Places the cards in reading order, as tightly as they need; `null` if they do not fit. */
+	function placeInRows(cards, area) {
+		const rows = [];
+		const widthOf = (row) => row.reduce((sum, { width }) => sum + width + GAP$6.least, -GAP$6.least);
+		for (const card of cards) {
+			const last = rows.at(-1);
+			if (last && widthOf([...last, card]) <= area.width - 2) last.push(card);
+			else rows.push([card]);
+		}
+		const heights = rows.map((row) => Math.max(...row.map(({ height }) => height)) + 15 + 2);
+		const spare = area.height - heights.reduce((sum, height) => sum + height);
+		if (spare < 0 || rows.some((row) => widthOf(row) > area.width - 2)) return null;
+		const boxes = [];
+		let y = spare / rows.length / 2;
+		for (const [i, row] of rows.entries()) {
+			const share = (area.width - widthOf(row)) / row.length;
+			let x = share / 2;
+			for (const { width, height } of row) {
+				boxes.push({
+					x: Math.round(x),
+					y: Math.round(y + 15),
+					width,
+					height
+				});
+				x += width + GAP$6.least + share;
+			}
+			y += (heights[i] ?? 0) + spare / rows.length;
+		}
+		return boxes;
+	}
+	var TITLE$2, WIDEST_TITLE, PADDING$3, CLIENT, GAP$6, STEP$2, withHeading, middleOf, nearestIn, gapBetween, distance, PIN_ROOM, COVERED_PIN, FURTHEST;
+	var init_cards = __esmMin((() => {
+		init_server_room();
+		init_geometry();
+		init_text_size();
+		TITLE$2 = {
+			size: 12,
+			height: 19
+		};
+		/** Longer titles are shortened. */
+		WIDEST_TITLE = 130;
+		PADDING$3 = 4;
+		CLIENT = {
+			line: {
+				width: 126,
+				height: 24
+			},
+			lines: {
+				width: 82,
+				height: 34
+			},
+			signs: {
+				width: 80,
+				height: 20
+			}
+		};
+		/** The least space between two cards, and the space that a link with its round trip would like. */
+		GAP$6 = {
+			least: 6,
+			easy: 60
+		};
+		/** The distance between the places that are tried for a card. */
+		STEP$2 = 10;
+		withHeading = (box) => ({
+			...box,
+			y: box.y - 15,
+			height: box.height + 15
+		});
+		middleOf = ({ x, y, width, height }) => ({
+			x: x + width / 2,
+			y: y + height / 2
+		});
+		nearestIn = ({ x, y, width, height }, point) => ({
+			x: clamp$1(point.x, x, x + width),
+			y: clamp$1(point.y, y, y + height)
+		});
+		/** Negative if the boxes overlap. */
+		gapBetween = (a, b) => Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height);
+		distance = (a, b) => Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
+		/** The space that a pin keeps around it. */
+		PIN_ROOM = 5;
+		/** In px of distance. A card hides its own city only if it would otherwise stand this much further away. */
+		COVERED_PIN = 70;
+		/** A card that stands further from its city than this share of the map's width seems to be somewhere else. */
+		FURTHEST = .16;
+	}));
+	// www/diagrams/regions/arcs.ts
+	function bent(start, end, bend) {
+		return {
+			start,
+			control: {
+				x: (start.x + end.x) / 2 + bend * (end.y - start.y),
+				y: (start.y + end.y) / 2 - bend * (end.x - start.x)
+			},
+			end
+		};
+	}
+	/** The bend with which a curve runs least through these cards, or out of the drawing. Of equal ones, it arches upwards. */
+	function bestBend(start, end, others, size) {
+		const drawing = {
+			x: 8,
+			y: 8,
+			width: size.width - 16,
+			height: size.height - 16
+		};
+		let best = {
+			bend: 0,
+			flaws: 1e400
+		};
+		for (const upwards of BENDS) {
+			const bend = start.x <= end.x ? upwards : -upwards;
+			let flaws = 0;
+			for (const point of pointsOn(bent(start, end, bend))) if (!isInBox(point, drawing)) flaws += 10;
+			else if (others.some((box) => isInBox(point, withHeading(box)))) flaws += 1;
+			if (flaws < best.flaws) best = {
+				bend,
+				flaws
+			};
+		}
+		return best.bend;
+	}
+	/** The same curve, without these lengths at its ends. */
+	function trimmed({ start, control, end }, atStart, atEnd) {
+		return {
+			start: shorten(start, control, atStart, 0)[0],
+			control,
+			end: shorten(end, control, atEnd, 0)[0]
+		};
+	}
+	var BENDS, SAMPLES$1, pointsOn;
+	var init_arcs = __esmMin((() => {
+		init_geometry();
+		init_cards();
+		/** How far the control point lies beside the straight line, as a share of its length. The first that is free wins. */
+		BENDS = [
+			.16,
+			-.16,
+			.35,
+			-.35,
+			0,
+			.55,
+			-.55,
+			.8,
+			-.8
+		];
+		SAMPLES$1 = 24;
+		pointsOn = (path) => Array.from({ length: 25 }, (_, i) => pointOnPath(path, i / SAMPLES$1));
+	}));
+	// www/diagrams/regions/round-trips.ts
+	/** The mean over all links between these members, there and back. `null` if they are all clients, which have no links. */
+	function roundTripUs(some, others, { settings }) {
+		let [sum, count] = [0, 0];
+		for (const one of some) for (const other of others) {
+			if (!isServer(one) && !isServer(other)) continue;
+			for (const link of [{
+				from: one,
+				to: other
+			}, {
+				from: other,
+				to: one
+			}]) {
+				const { minUs, maxUs } = settingValue(settings, "latency", link);
+				sum += (minUs + maxUs) / 2;
+			}
+			count += 1;
+		}
+		return count > 0 ? Math.round(sum / count) : null;
+	}
+	var isServer, roundTripText;
+	var init_round_trips = __esmMin((() => {
+		init_settings$1();
+		isServer = (id) => id.startsWith("S");
+		/** `0.5 ms`, `12 ms` or `235 ms`. */
+		roundTripText = (us) => `${us < 9950 ? Number((us / 1e3).toFixed(1)) : Math.round(us / 1e3)}\u00a0ms`;
+	}));
+	// www/diagrams/regions/layer.ts
+	function placeRegions(scene) {
+		const { whole, ui } = scene;
+		const layout = scene.layout;
+		const focus = focusOf(layout, whole, ui.site);
+		const arcs = arcsOf$1(layout, whole, focus);
+		const cards = layout.grounds.map((ground) => cardOf(ground, arcs, focus, scene));
+		const hasChosenCard = layout.grounds.some((ground) => isChosen(ground, ui.site));
+		const labels = arcs.flatMap(({ label }) => label ?? []);
+		return {
+			boxes: [...cards.flatMap(({ texts }) => texts), ...labels],
+			draw: (texts) => b`<g class=${classes("regions-map", hasChosenCard && "chosen")}>
+      ${layout.map ? b`<path class="coast" d=${layout.map.land()} />` : A$1}
+      ${arcs.map((arc) => drawArc(arc, [...texts, ...layout.grounds.map(({ box }) => box)]))}
+      ${layout.map?.pins.map((pin, i) => drawPin(pin, layout.grounds[i].box, texts))}
+      ${cards.map(({ drawn }) => drawn)}</g>`
+		};
+	}
+	/** The region that the user has chosen, or else the leader's. */
+	function focusOf({ grounds }, frame, chosen) {
+		const member = chosen?.[0] ?? leaderOf(frame)?.id ?? "";
+		return grounds.find((ground) => ground.region && membersOf$1(ground).includes(member)) ?? grounds[0];
+	}
+	function arcsOf$1(layout, frame, focus) {
+		const regions = layout.grounds.filter(({ region }) => region);
+		const drawn = regions.flatMap((one, i) => regions.slice(i + 1).map((other) => [one, other])).filter((ends) => regions.length <= ALL_ARCS_UP_TO || focus && ends.includes(focus));
+		const taken = layout.grounds.map(({ box }) => withHeading(box));
+		for (const pin of layout.map?.pins ?? []) taken.push(boxAround(pin, {
+			width: 8,
+			height: 8
+		}));
+		const arcs = [];
+		for (const ends of drawn) {
+			const [some, others] = [membersOf$1(ends[0]), membersOf$1(ends[1])];
+			const us = roundTripUs(some, others, frame);
+			if (us === null) continue;
+			const isCut = some.every((one) => others.every((other) => areApart(one, other, layout)));
+			const [path, text] = [layout.arcBetween(...ends), isCut ? "✕" : roundTripText(us)];
+			const size = {
+				width: Math.ceil(textWidth(text)) + 10,
+				height: LABEL_HEIGHT
+			};
+			const label = LABEL_PLACES.map((t) => boxAround(pointOnPath(path, t), size)).find((box) => isInside$1(box, layout) && !taken.some((other) => overlap$2(box, other)));
+			if (label) taken.push(label);
+			arcs.push({
+				ends,
+				path,
+				text,
+				isCut,
+				label
+			});
+		}
+		return arcs;
+	}
+	/** A short arc between two neighbours has no room for its label, and would be only a speck. */
+	function drawArc({ path, text, isCut, label }, covered) {
+		if (!label) return A$1;
+		const { x, y, width, height } = label;
+		return b`<g class=${classes("distance", isCut && "cut")} aria-hidden="true"><path d=${lineWithGaps(pointsOn(path), covered)} />
+    <rect x=${round$1(x)} y=${round$1(y)} width=${width} height=${height} rx=${height / 2} />
+    <text x=${round$1(x + width / 2)} y=${round$1(y + 12)}>${text}</text></g>`;
+	}
+	function drawPin(pin, card, texts) {
+		if (isInBox(pin, card)) return A$1;
+		return b`<g class="pin"><path d=${lineWithGaps([pin, nearestIn(card, pin)], texts)} /><circle cx=${round$1(pin.x)} cy=${round$1(pin.y)} r="3.2" /></g>`;
+	}
+	function cardOf(ground, arcs, focus, scene) {
+		const { whole, ui, dispatch } = scene;
+		const { box, title = "", region } = ground;
+		const members = membersOf$1(ground);
+		const state = stateOf(ground, whole, ui);
+		const toFocus = arcs.find(({ ends }) => ground !== focus && ends.includes(ground) && focus && ends.includes(focus));
+		const distance = toFocus && !toFocus.label && !toFocus.isCut ? [
+			labelOf$1(ui, "# to #|distance", toFocus.text, focus?.title ?? ""),
+			labelOf$1(ui, "# away", toFocus.text),
+			toFocus.text
+		] : [""];
+		const heading = fitted(state.verdicts ?? distance, box.width + 4, 11, true);
+		const name = fitted([title], box.width - 6, TITLE$2.size, true);
+		const x = round$1(box.x + box.width / 2);
+		const lineAt = (text, y, size) => text ? [{ ...boxAround({
+			x,
+			y: y - 4
+		}, {
+			width: textWidth(text, size, true),
+			height: size + 3
+		}) }] : [];
+		const distances = arcs.filter(({ ends, isCut }) => ends.includes(ground) && !isCut).map(({ ends, text }) => labelOf$1(ui, "#: #", ends.find((end) => end !== ground)?.title ?? "", text));
+		const spoken = [
+			title,
+			state.verdicts?.[0],
+			...distances
+		].filter(Boolean).join(", ");
+		const choose = region && ui.isOnStage ? dispatching(dispatch, {
+			type: "siteChosen",
+			names: members
+		}) : A$1;
+		return {
+			texts: [...lineAt(name, box.y + 15, TITLE$2.size), ...lineAt(heading, box.y - 4, 11)],
+			drawn: b`<g class=${classes("region-card", state.look, isChosen(ground, ui.site) && "selected")} role=${region ? "button" : A$1} tabindex=${region ? 0 : A$1}
+        aria-label=${region ? spoken : A$1} @click=${choose} @keydown=${choose}>
+      <rect class="card" x=${round$1(box.x)} y=${round$1(box.y)} width=${round$1(box.width)} height=${round$1(box.height)} rx="12" />
+      ${strays(ground, scene)}
+      <text class="title" x=${x} y=${round$1(box.y + 15)} font-size=${TITLE$2.size}>${name}</text>
+      ${heading ? b`<text class="verdict" x=${x} y=${round$1(box.y - 4)}>${heading}</text>` : A$1}</g>`
+		};
+	}
+	/** What a fault has done to a region. Each list of verdicts begins with the longest way to say it. */
+	function stateOf({ servers }, frame, ui) {
+		const running = frame.servers.filter(({ id, up }) => up && servers.includes(id));
+		const [first] = running;
+		if (!first) return servers.length > 0 ? {
+			look: "lost",
+			verdicts: [labelOf$1(ui, "down")]
+		} : {};
+		const side = sideOf$1(first.id, frame);
+		if (running.some(({ id }) => sideOf$1(id, frame) !== side)) return { verdicts: [labelOf$1(ui, "split")] };
+		const group = frame.groups?.[side];
+		if (!group) return {};
+		const { verdicts, isMinority } = censusOf(group, frame, ui);
+		if (isMinority) return {
+			look: "minority",
+			verdicts
+		};
+		return { verdicts: group.every((id) => servers.includes(id) || !id.startsWith("S")) ? verdicts : [labelOf$1(ui, "in the majority"), labelOf$1(ui, "majority")] };
+	}
+	/** If a partition runs through a region, the servers on a side without a majority are tinted one by one. */
+	function strays({ servers }, { whole, layout }) {
+		if (new Set(servers.map((id) => sideOf$1(id, whole))).size < 2) return A$1;
+		return servers.map((id) => {
+			const group = whole.groups?.[sideOf$1(id, whole)];
+			if (!group || !censusOf(group, whole).isMinority) return A$1;
+			const { x, y } = centreOf(id, layout);
+			return b`<circle class="stray" cx=${round$1(x)} cy=${round$1(y)} r=${layout.r + 8} />`;
+		});
+	}
+	var ALL_ARCS_UP_TO, LABEL_PLACES, LABEL_HEIGHT, isChosen, isInside$1;
+	var init_layer = __esmMin((() => {
+		init_lit_html();
+		init_quorum();
+		init_appearance();
+		init_islands();
+		init_layout$2();
+		init_partition_sides();
+		init_zones();
+		init_geometry();
+		init_keep_clear();
+		init_selectable();
+		init_text_size();
+		init_arcs();
+		init_cards();
+		init_round_trips();
+		/** With more regions, only the arcs of one are drawn. */
+		ALL_ARCS_UP_TO = 3;
+		/** Where on its arc a label may stand, the best first. */
+		LABEL_PLACES = [
+			.5,
+			.44,
+			.56,
+			.38,
+			.62,
+			.32,
+			.68,
+			.26,
+			.74,
+			.2,
+			.8
+		];
+		LABEL_HEIGHT = 16;
+		isChosen = (ground, site) => String(site) === String(membersOf$1(ground));
+		isInside$1 = ({ x, y, width, height }, { size }) => x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height;
+	}));
+	// www/diagrams/regions/cities.ts
+	var city, CITIES, cityNamed;
+	var init_cities = __esmMin((() => {
+		init_t();
+		city = (name, title, longitude, latitude, eastwards) => ({
+			name,
+			title,
+			longitude,
+			latitude,
+			eastwards
+		});
+		CITIES = [
+			city("california", translatable("California"), -122.4, 37.8, [
+				43,
+				49,
+				66,
+				74,
+				174,
+				138,
+				147,
+				150,
+				153,
+				157,
+				164,
+				277,
+				254,
+				227,
+				174,
+				154,
+				138,
+				110,
+				145
+			]),
+			city("texas", translatable("Texas"), -98.5, 29.4, [
+				26,
+				53,
+				36,
+				139,
+				104,
+				113,
+				114,
+				119,
+				125,
+				133,
+				242,
+				208,
+				243,
+				199,
+				172,
+				152,
+				129,
+				161
+			]),
+			city("iowa", translatable("Iowa"), -93.6, 41.6, [
+				29,
+				29,
+				149,
+				103,
+				108,
+				117,
+				112,
+				122,
+				130,
+				242,
+				195,
+				226,
+				198,
+				177,
+				159,
+				137,
+				178
+			]),
+			city("toronto", translatable("Toronto"), -79.4, 43.7, [
+				19,
+				132,
+				77,
+				81,
+				90,
+				91,
+				99,
+				108,
+				230,
+				175,
+				201,
+				221,
+				198,
+				180,
+				157,
+				199
+			]),
+			city("virginia", translatable("Virginia"), -78.4, 36.7, [
+				121,
+				74,
+				80,
+				90,
+				85,
+				95,
+				101,
+				220,
+				184,
+				205,
+				235,
+				212,
+				193,
+				172,
+				199
+			]),
+			city("sao-paulo", translatable("São Paulo"), -46.6, -23.6, [
+				174,
+				182,
+				191,
+				187,
+				198,
+				205,
+				323,
+				283,
+				307,
+				338,
+				318,
+				288,
+				265,
+				297
+			]),
+			city("dublin", translatable("Dublin"), -6.3, 53.3, [
+				13,
+				21,
+				17,
+				28,
+				35,
+				173,
+				128,
+				148,
+				176,
+				232,
+				238,
+				229,
+				263
+			]),
+			city("london", translatable("London"), -.1, 51.5, [
+				11,
+				12,
+				17,
+				32,
+				163,
+				119,
+				134,
+				167,
+				201,
+				239,
+				229,
+				260
+			]),
+			city("paris", translatable("Paris"), 2.4, 48.9, [
+				13,
+				12,
+				40,
+				158,
+				114,
+				135,
+				160,
+				191,
+				238,
+				228,
+				255
+			]),
+			city("amsterdam", translatable("Amsterdam"), 4.9, 52.4, [
+				17,
+				33,
+				171,
+				118,
+				142,
+				174,
+				206,
+				248,
+				238,
+				270
+			]),
+			city("frankfurt", translatable("Frankfurt"), 8.7, 50.1, [
+				29,
+				165,
+				119,
+				141,
+				167,
+				195,
+				246,
+				235,
+				265
+			]),
+			city("sweden", translatable("Sweden"), 17.1, 60.7, [
+				188,
+				143,
+				159,
+				189,
+				212,
+				259,
+				251,
+				279
+			]),
+			city("johannesburg", translatable("Johannesburg"), 28, -26.2, [
+				107,
+				135,
+				180,
+				211,
+				241,
+				248,
+				269
+			]),
+			city("dubai", translatable("Dubai"), 55.3, 25.3, [
+				32,
+				80,
+				108,
+				138,
+				148,
+				168
+			]),
+			city("pune", translatable("Pune"), 73.9, 18.5, [
+				59,
+				90,
+				124,
+				127,
+				151
+			]),
+			city("singapore", translatable("Singapore"), 103.8, 1.3, [
+				40,
+				68,
+				74,
+				96
+			]),
+			city("hong-kong", translatable("Hong Kong"), 114.2, 22.3, [
+				39,
+				49,
+				118
+			]),
+			city("seoul", translatable("Seoul"), 127, 37.6, [31, 127]),
+			city("tokyo", translatable("Tokyo"), 139.7, 35.7, [103]),
+			city("sydney", translatable("Sydney"), 151.2, -33.9, [])
+		];
+		cityNamed = (name) => CITIES.find((one) => one.name === name);
+	}));
+	// www/generated/coasts.ts
+	var WORLD_WIDTH, PLACES, COASTS;
+	var init_coasts = __esmMin((() => {
+		WORLD_WIDTH = 2880;
+		/** Where each city is. */
+		PLACES = {
+			"california": [461, -318],
+			"texas": [652, -242],
+			"iowa": [691, -353],
+			"toronto": [805, -374],
+			"virginia": [813, -307],
+			"sao-paulo": [1067, 192],
+			"dublin": [1390, -472],
+			"london": [1439, -453],
+			"paris": [1459, -426],
+			"amsterdam": [1479, -463],
+			"frankfurt": [1510, -438],
+			"sweden": [1577, -557],
+			"johannesburg": [1664, 214],
+			"dubai": [1882, -207],
+			"pune": [2031, -150],
+			"singapore": [2270, -10],
+			"hong-kong": [2354, -181],
+			"seoul": [2456, -316],
+			"tokyo": [2558, -298],
+			"sydney": [2650, 282]
+		};
+		/** Each coast is its first point, and then the steps from point to point: x y x y … */
+		COASTS = [
+			"2880 130 -3 5 -7 2 -1 -3",
+			"2585 96 5 20 6 -1 6 5 1 12 6 11 -1 4 4 7 7 3 4 4 6 2 0 4 7 8 1 6 3 2 1 -3 5 4 1 7 8 6 8 11 2 4 0 11 4 9 0 5 -2 4 -3 11 0 8 -4 9 -6 4 -4 6 -4 14 -4 6 -3 16 -3 2 -10 1 -11 8 -6 1 -6 -3 -4 -6 -2 3 -9 6 -7 -3 -10 -1 -6 -3 -7 -8 1 -5 -7 -10 -7 0 3 -7 -3 -6 -3 9 -7 1 4 -3 1 -7 3 -5 -1 -7 -4 8 -7 3 -6 8 -7 -14 -4 -2 0 -5 -12 -5 -4 0 -9 -4 -17 1 -13 5 -12 1 -14 7 -4 6 -12 2 -6 -2 -12 2 -14 9 -13 0 -12 -7 0 -7 4 1 1 -3 1 -14 -5 -10 -1 -10 -7 -11 -1 -7 -5 -8 6 0 1 -5 -7 -12 3 -8 -1 -7 4 -7 0 6 6 -6 5 -2 10 -7 5 0 11 -4 17 -5 5 -4 3 -6 4 -3 -2 -6 7 -7 4 9 2 -6 -2 -3 8 -1 0 -7 9 -8 2 1 2 -5 4 1 2 -3 6 3 5 5 8 1 3 2 2 -3 -4 -3 4 -7 3 -2 -1 -3 4 -4 5 -3 2 2 9 -2 0 -3 -6 -3 3 -1 3 2 13 5 8 1 4 -2 4 4 2 -4 4 3 -4 4 0 3 -5 1 0 7 -4 5 1 2 18 10 4 4 6 1 2 4 6 3 7 -2 3 -7 3 -13 -1 -10 1 -7 2 -1 -1 -4 2 -3 1 -8 3 -2 3 5 0 4",
+			"2866 140 3 6 -6 2 -4 -2 2 -5",
+			"2754 164 8 5 3 4 11 7 -2 2 -15 -9 -6 -7",
+			"2462 -7 4 -4 4 -2 0 4 -4 3 5 4 -7 -2 0 6 -2 0 -1 -9 -2 -3 2 -5 3 4",
+			"1993 428 10 -1 -2 7 -11 -1 2 -10",
+			"1237 -692 0 4 -20 2 1 -6",
+			"2718 74 5 2 4 3 -8 0",
+			"2379 -68 0 -2 5 -4 8 -9 4 -8 1 6 -7 5 -3 6",
+			"2420 -93 5 0 -3 6 -6 3 1 -10",
+			"2425 -73 -5 -3 0 -4 3 -1 1 -6 5 0 -4 8",
+			"2437 -91 2 0 3 9 -4 0 0 -4 -2 -2",
+			"2442 -101 2 3 2 8 -4 0 -8 -11",
+			"2406 -108 6 2 0 4 -2 4 -2 -2 -5 -9",
+			"2688 54 -5 0 -5 -6 0 -4 3 1",
+			"2664 38 -6 -10 -11 -6 0 -1 10 6 7 6",
+			"2548 66 -6 1 2 -6 6 -2 2 3",
+			"2478 23 5 1 4 5 -1 2 -7 -4 -3 1 -13 -2 3 -3",
+			"2455 25 3 4 -5 2 -3 -2 -2 -4",
+			"2422 69 -9 2 -14 0 0 -3 6 -2 7 3 6 0 5 -2",
+			"2400 75 7 6 -4 2 -6 -5 -4 0 0 -3",
+			"2386 67 6 0 1 3 -17 3 -1 -5 6 0 1 2",
+			"2373 69 -2 3 -3 -4 3 -2",
+			"2364 65 2 2 -4 4 -6 -6",
+			"2288 13 3 7 4 1 -2 4 -5 -2 -2 -6 -5 -1 4 -4",
+			"1621 -532 5 1 -8 4 -3 -4",
+			"1842 -667 -13 6 -2 -9 7 -2",
+			"1631 -297 4 2 9 0 6 3 -12 1 -10 -5",
+			"1627 -328 6 2 1 5 -8 -6",
+			"1716 -297 -6 5 -6 4 -5 -3 5 -4 4 0",
+			"1541 -500 -6 12 -7 -11 13 -4",
+			"1525 -498 1 6 -6 -1 -1 -4",
+			"2880 -693 -10 2 10 -10 0 8",
+			"0 -701 0 0 0 0 13 0 4 7 -17 1 0 0 0 -8",
+			"969 450 7 2 1 3 -11 3",
+			"1143 481 6 2 5 5 -14 -6",
+			"850 370 -5 -1 3 -14 4 1 1 10",
+			"844 428 -1 9 -3 -5 -4 3 6 -11",
+			"946 -428 -15 -3 -7 -4 13 1",
+			"951 -396 1 3 6 -6 3 3 -4 3 -7 1 -2 -4 5 -8 4 -2 -2 8",
+			"68 -593 9 -1 12 7 -7 0",
+			"111 -553 4 5 -4 2 -10 -5",
+			"132 -491 1 3 -10 4 1 -6",
+			"822 -149 7 2 -7 4 -4 -2 -4 -4",
+			"911 -149 4 0 -3 4 -10 0 1 -5",
+			"217 -523 5 3 -12 8 -8 -5 2 -3",
+			"371 -506 3 0 10 13 -1 5 -5 -4 -2 -6 -5 -2",
+			"363 -527 3 0 3 10 -5 3",
+			"354 -528 6 2 1 7 -7 1 -7 -7",
+			"379 -481 8 0 -3 9 -7 -3 -1 -7",
+			"860 -347 -6 3 -6 0 3 -3",
+			"2655 34 4 1 0 3 -3 2 1 3 -5 1 -2 3 -7 3 -6 0 -10 -4 0 -2 7 1 14 -2 5 -4 0 -5",
+			"2458 68 -7 4 -8 2 -8 7 -6 2 1 -6 7 -4 4 -4 5 -1",
+			"2600 346 11 3 15 -2 0 10 -3 6 1 5 -5 -2 -4 7 -7 -1 -4 -6 -7 -19",
+			"2560 -768 12 -5 30 9 -10 9 -39 6 -15 -8 0 -10 13 -7",
+			"2614 -761 13 0 18 7 -20 2 -16 -6",
+			"2826 291 9 3 3 10 0 5 7 3 -1 -7 3 5 1 6 11 3 5 -4 4 1 -5 15 -4 -2 -11 21 -6 3 -5 -3 5 -9 -2 -3 -9 -5 -1 -3 7 -3 2 -9 -5 -13 -9 -11",
+			"2825 350 9 -2 0 7 -12 15 3 5 -8 0 -5 3 -6 15 -9 9 -10 0 -6 -4 -7 0 -2 -4 4 -6 11 -11 3 -1 18 -12 4 -9 4 -3 1 -5 4 -4",
+			"2448 -75 3 4 2 13 -3 3 0 4 -3 -8 -4 5 2 6 -3 3 -8 -5 -2 -5 2 -4 -6 -4 -1 4 -2 -3 -5 1 -4 5 1 -7 6 -2 4 -5 4 2 -1 3 8 -4 1 -3 5 0 0 -6",
+			"2409 -151 6 3 3 -1 -1 6 3 5 -3 7 -4 2 -2 5 3 10 3 2 3 -3 3 0 3 4 1 -2 4 2 -3 1 3 6 -5 -1 -1 -3 -5 -4 1 5 -7 -5 -4 2 -5 -1 3 -7 -3 -2 -2 4 -2 -4 -2 -12 4 1 0 -12 2 -7",
+			"2508 6 4 0 2 5 -1 7 3 5 1 -3 3 7 4 0 7 -9 6 -2 5 -4 16 7 7 1 13 5 10 2 8 4 10 8 0 4 16 8 0 3 -5 0 1 5 7 6 4 8 5 0 0 2 6 3 -1 2 6 2 -2 4 -5 -3 -16 -2 -8 -9 -6 -7 -12 -4 -7 5 -4 1 2 5 -6 3 -3 -1 -9 0 -10 -9 -8 0 2 -4 -4 -5 2 -1 -3 -4 -4 -7 -7 -5 -9 -3 -6 0 -4 -4 -6 -1 -3 -4 -3 6 -2 0 -2 -7 -6 -4 6 0 4 -2 3 0 2 -3 -13 1 -3 -6 -7 -1 2 -4 11 -4",
+			"2439 -8 -4 4 -5 2 -5 -2 -17 0 -4 0 -4 6 1 3 4 6 3 0 4 -4 15 -2 0 3 -5 0 -2 3 -9 5 4 3 4 7 -1 3 5 6 -5 1 -3 3 -3 -2 1 -4 -6 -5 1 -6 -3 -1 -3 3 1 6 -1 11 1 4 -5 1 -3 -3 2 -11 -2 -4 -4 -1 -1 -5 5 -7 -1 -4 4 -6 0 -4 5 -9 2 1 2 -3 16 3 8 0 3 -1 6 -6 2 2",
+			"2299 48 7 2 3 4 14 2 3 -4 14 3 2 6 4 1 7 -1 3 2 1 7 -11 -4 -5 1 -16 -2 -6 -2 -9 -2 -2 2 -10 -3 -6 -1 0 -2 -8 -3 5 -7 6 2",
+			"2212 -42 8 0 6 7 0 2 12 8 6 7 3 2 1 -2 6 5 6 7 7 2 3 4 -3 2 3 5 5 1 1 7 4 4 5 1 3 5 -1 4 0 16 -6 1 -4 -2 0 3 -6 -6 -11 -8 -7 -8 -6 -8 -5 -10 -5 -8 -4 -2 -4 -12 -7 -4 -1 -4 -5 -6 -4 -2 -8 -7 -2 -7 3 0",
+			"2374 -54 3 -2 4 4 0 4 3 0 5 3 5 2 -1 2 -8 2 4 3 -9 3 2 3 -5 1 8 10 -3 3 10 8 -4 1 -5 -2 -3 7 1 8 -11 8 2 6 -4 9 -10 4 -2 -6 -6 1 -6 -5 -3 4 -6 1 0 -4 -13 0 -2 -13 -6 -5 0 -6 -2 -3 1 -9 4 -4 12 5 1 -8 4 -4 10 -3 7 -8 1 -2 7 -4 4 1 0 -4 3 -1 8 -12",
+			"1982 -775 -51 15 -18 13 -17 18 -22 0 3 -9 18 -22 16 -8 33 -7 36 -13 11 8",
+			"1883 -728 8 2 -8 11 5 16 13 10 -24 0 -10 -3 6 -3 -6 -6 -12 0 12 -26",
+			"2582 -484 4 13 -1 12 6 19 6 15 -7 -5 -5 1 -5 15 6 12 -5 -1 -4 8 -2 -6 2 -16 -2 -7 2 -9 0 -19 -3 -3 1 -18 5 -1",
+			"2591 -378 7 2 5 -4 -2 6 3 6 -10 2 -5 3 -3 6 -11 -6 -12 3 6 5 -4 0 -4 3 -2 -11 4 -7 7 1 4 -15 -1 -4 2 -3 7 6",
+			"2570 -351 2 7 4 8 -1 6 -3 7 -5 4 1 9 -3 4 2 8 -8 7 0 -7 -2 5 -3 -1 -3 5 -2 -4 -3 5 -11 -2 0 4 -4 2 -4 5 -3 0 -3 -6 2 -2 -5 -3 -13 4 -7 1 -1 4 -3 -2 -7 0 4 -4 12 -9 11 -1 7 -2 4 3 9 -12 1 -6 1 5 11 -3 8 -9 5 -12 -2 -4 1 -7 4 -6 6 4",
+			"2515 -285 3 4 -5 5 -4 -2 -5 6 -3 0 -2 -6 3 -5 7 0",
+			"2489 -279 4 -1 2 4 -4 16 -6 4 -3 -3 0 -7 3 -4 -2 -5 -4 4 -2 -5 11 -6",
+			"2408 -184 -1 6 -4 -5 -2 -6 0 -4 7 -11 5 -3 2 3 -4 15",
+			"2327 -162 1 3 -4 7 -8 5 -6 -3 0 -7 5 -4 10 -2",
+			"2080 -79 6 4 5 7 4 10 -2 7 -7 3 -5 -1 -2 -6 -1 -10 3 -8",
+			"1836 100 4 5 2 14 2 5 -2 5 -3 -4 -2 1 1 10 -3 4 0 8 -12 34 -3 13 -3 7 -3 3 -10 4 -3 0 -9 -5 -2 -5 0 -7 -3 -6 -1 -7 2 -6 3 -2 4 -10 1 -4 -4 -9 0 -7 3 -6 1 -4 15 -4 11 -9 2 -9 2 1 4 -3 0 -7 4 -3",
+			"887 465 6 3 -1 4 18 14 9 1 -11 4 -14 -2 -18 0 -9 -4 7 -1 14 0 -8 -3 -1 -4 6 -3 -9 -3 8 -7",
+			"785 -189 10 1 8 3 3 3 4 0 17 9 8 3 0 2 5 0 7 3 -1 2 -7 2 -8 -1 -13 1 4 -4 0 -2 -6 -1 -4 -3 -1 -4 -5 0 -10 -4 -11 -2 0 -4 -7 0 -5 4 -4 1 -5 3 1 -5 9 -5",
+			"1517 -346 1 3 -1 11 -6 4 -4 -3 1 -6 -2 -10 8 -3",
+			"1516 -365 0 6 -3 8 -3 -2 -1 -8",
+			"1565 -321 -4 7 0 7 -5 -1 -17 -10 3 -3 7 2",
+			"1018 -678 5 6 -12 4 -10 -7 4 -9",
+			"422 -444 14 4 7 9 5 2 3 9 -12 -4 -17 -15 -5 1 -4 -7",
+			"864 -160 8 -1 7 2 4 4 8 2 2 2 -3 4 -8 -2 -3 1 -7 0 -3 5 -5 -4 -11 -1 -4 2 -5 -3 2 -2 12 2 3 -2 -4 -3 1 -3 -5 -2 4 -3",
+			"1043 2 10 1 -4 9 -5 0 -2 2 -6 0 -2 -6 1 -6",
+			"1415 -531 -8 11 16 -2 3 3 -7 13 8 9 3 9 9 7 4 10 -3 3 8 -1 6 6 -9 11 6 1 -3 4 -6 2 -13 -2 -5 4 -11 -1 -15 7 -1 -3 9 -10 8 -2 -16 -5 10 -7 -1 -7 8 -2 2 -9 -9 -7 -9 0 4 -8 -2 -6 -7 8 4 -16 -7 1 5 -6 -1 -8 4 0 0 -7",
+			"1383 -492 8 -1 4 10 -6 3 3 12 -3 7 -9 2 -11 5 -8 1 1 -3 -5 -4 6 -4 3 -6 -7 -5 1 -8 12 0 3 -4 -5 0 4 -6",
+			"1845 -406 -10 5 -2 3 -13 6 -6 9 5 7 1 9 14 19 9 7 -7 1 -2 11 -3 2 2 11 8 2 8 6 9 1 9 -2 5 1 -1 -19 -6 -4 3 -6 -5 0 -1 -5 2 -6 6 4 8 -2 -5 -6 -2 -6 -7 1 -1 7 -3 -5 1 -9 -11 -4 -3 -10 -4 -5 9 1 -4 -2 3 -6 15 0 -4 -2 3 -6 -2 -8 -6 1 -8 -2",
+			"2880 -612 -12 6 -20 -4 6 4 12 3 11 22 -4 4 -15 -3 -29 11 -10 8 -14 7 -2 6 -9 -8 -18 4 -5 5 0 -7 -10 4 -14 3 -1 7 -9 10 3 8 6 -1 -4 12 5 6 -10 2 -3 8 3 7 -11 2 -7 8 1 8 -3 -2 -8 4 -4 12 -11 9 -5 -22 -5 -26 4 -15 8 -9 -2 -3 12 -3 6 -5 7 -8 17 -16 14 -6 4 -16 9 -3 -9 -3 -7 2 -3 10 -5 1 -13 11 -8 -2 5 -10 -10 -2 -13 2 -13 12 -7 5 -7 10 8 4 -14 0 -4 3 -12 1 7 -4 -6 -4 -15 -3 -17 6 -8 -2 -26 1 -10 4 -11 9 -1 5 -15 10 -7 9 -20 14 5 4 7 -1 0 9 3 -3 6 2 -5 4 11 -3 1 -5 8 0 13 12 -2 9 3 2 -6 10 -2 7 0 10 -3 11 -12 15 -8 13 -14 14 -6 8 -11 7 -5 1 -7 -2 0 -4 -4 1 -5 6 -3 0 -8 9 0 8 -12 8 -5 2 -2 5 8 6 8 12 2 12 -3 7 -6 3 -6 0 -10 5 -2 -7 4 -6 -2 -8 4 -2 -3 -8 -7 -2 -3 2 -5 -4 4 -5 1 -8 -8 -4 -11 3 -11 8 -4 -1 6 -4 -5 0 8 -11 -9 -4 -5 7 -7 3 -6 7 -9 0 -2 5 4 4 8 1 0 7 4 2 10 -7 7 4 8 0 -1 4 -5 0 -7 4 -3 4 -10 7 -1 5 8 5 5 11 0 3 4 3 4 6 -9 -3 7 6 -1 4 -7 6 4 -1 8 4 -2 6 -6 8 -8 14 -4 -1 2 3 -2 9 -4 -1 -5 7 -3 0 -1 3 -11 8 -1 3 -17 3 -1 3 -5 -5 -1 5 -10 4 -15 4 -2 4 3 3 -3 2 -4 -8 2 -2 -6 0 -5 -2 -6 1 -5 5 -4 0 -1 5 -4 3 -3 8 7 9 0 2 5 7 7 4 7 8 3 12 2 11 -2 -1 0 8 -2 3 -14 8 -6 0 2 2 -3 4 -7 4 -3 4 -3 0 1 -8 2 -2 -7 -6 -6 0 0 -5 -3 2 0 -4 -5 -5 -6 -5 -7 0 1 -6 -8 1 0 9 -7 15 2 9 3 -1 4 9 1 8 5 3 4 0 12 11 3 5 1 16 2 2 4 10 -7 -1 -5 -3 -12 -8 0 -3 -4 -6 -1 -5 -4 -15 -9 -11 -6 -6 3 -12 -1 -5 2 -7 -1 -13 -7 -14 0 -14 -3 1 -3 -7 -3 6 -7 4 -9 2 1 -4 -4 3 3 -13 -4 -11 -5 -4 4 0 -5 -6 -5 -2 -6 -7 0 -4 -4 -10 -4 2 -3 -4 0 7 -3 4 -2 -2 -10 4 -6 -1 1 -4 -4 4 -6 4 1 4 -6 7 -6 2 -6 4 -5 7 -15 11 0 3 -8 2 -2 5 -6 0 -2 6 3 13 -1 6 -3 6 0 13 -4 0 -3 5 0 4 -6 3 -2 4 -4 2 -4 -2 -5 -9 0 -4 -5 -11 -4 -6 -4 -8 -3 -12 -7 -13 -5 -21 -2 -10 2 -6 -5 -13 -2 3 0 5 -8 4 -4 -1 -12 -11 9 -4 3 -3 -7 2 -8 -4 -2 -3 -9 -5 -1 -5 -3 -1 -3 -6 -14 3 -9 -1 -17 2 -6 -2 -13 -1 -13 -3 -3 -9 -5 -3 -12 6 -9 -2 -8 -5 -2 -3 -10 -4 -3 -8 -6 -10 -5 1 -4 -2 -4 3 -4 0 0 5 6 14 10 8 0 6 6 12 0 -6 4 -6 2 2 1 8 -3 5 5 3 6 -1 10 1 4 -2 3 -5 10 -8 3 -5 0 12 2 4 5 5 11 2 9 12 -3 6 -4 4 -3 5 -3 -1 -3 8 0 5 -9 4 -3 5 -6 1 -3 6 -8 1 -12 4 -3 7 -5 2 -18 6 -6 5 -5 0 -10 5 -9 1 -5 4 -9 2 -3 -2 -6 -23 0 -9 -4 -6 -4 -4 -4 -6 -4 -9 -9 -6 -4 -7 -1 -12 -4 -8 -8 -5 -3 -9 -16 -23 -4 -1 3 -12 -2 2 -4 13 -8 -7 -5 -12 -2 3 4 9 5 6 4 11 12 23 2 8 9 7 3 8 0 13 2 7 9 6 2 5 3 13 4 6 1 -3 3 4 7 3 4 5 5 4 1 3 6 3 2 5 -6 5 4 0 6 6 4 3 5 0 7 -3 6 1 6 -4 12 0 10 -3 5 -3 4 1 -1 9 -2 3 0 7 -12 20 -3 7 -8 13 -16 16 -13 9 -7 6 -12 13 -5 7 -4 1 -2 4 -3 2 -1 4 -5 10 -2 1 -3 10 0 4 5 6 -2 3 0 8 4 12 7 6 -2 5 2 11 0 15 2 2 -3 6 -5 8 -6 4 -8 2 -7 4 -7 9 -6 3 -5 6 -2 4 2 4 5 18 -4 13 -14 6 -6 7 3 0 -1 9 -5 13 -7 7 -9 14 -11 12 -8 6 -12 7 -12 3 -10 -1 -11 0 -4 3 -10 1 -7 3 -9 -8 -5 -10 3 -1 0 -8 -5 -7 -5 -14 -4 -7 -6 -5 -3 -5 -3 -10 -1 -11 -3 -7 0 -12 -1 -5 -7 -10 -3 -6 -5 -11 -6 -7 0 -18 2 -2 4 -18 4 -5 3 -2 3 -6 1 -6 -7 -16 3 -6 -9 -18 1 -1 -5 -11 -20 -22 -3 -9 3 -3 0 -5 2 0 1 -6 -2 -1 3 -6 1 -11 -3 -4 -4 -3 -1 -3 -13 0 -9 2 -4 -3 -2 -6 -4 -5 -6 -3 -18 1 -7 3 -6 1 -8 4 -10 4 -3 -1 -13 -3 -13 1 -14 6 -7 -2 -7 -3 -9 -9 -4 -2 -9 -7 -5 -1 0 -2 -5 -5 -1 -8 -4 -6 -5 -2 -3 -6 -5 -2 0 -6 -4 1 -7 -4 -1 -8 4 0 -6 -11 0 -2 5 -8 0 -6 4 -11 -2 -9 -2 -3 2 -7 -5 -7 -2 2 2 -9 4 -6 4 -10 7 -6 5 -15 6 -4 5 -10 13 -4 7 -6 7 -9 -2 -6 1 -6 4 -10 5 -6 14 -7 4 -7 4 -9 4 0 4 5 4 1 9 -1 10 1 13 -7 3 0 10 -6 11 0 3 -2 14 -1 5 2 9 -4 11 2 8 -1 7 -3 4 1 1 4 6 -1 -5 5 1 4 4 6 -8 9 0 4 17 8 8 0 15 5 3 6 5 4 10 1 7 3 6 4 6 -2 3 -5 -2 -6 4 -6 10 -4 12 3 1 3 14 3 2 3 5 -1 11 3 14 4 3 0 8 -5 9 0 5 3 14 -1 6 -6 8 -21 3 -3 -2 -9 2 -12 -5 3 -6 -2 -7 5 -8 2 -11 -7 -6 -1 -2 6 -5 1 -6 -5 -12 -5 -3 -4 1 -3 -8 -3 7 -1 -4 -8 -4 -2 0 -5 5 -4 6 1 12 -1 0 -2 7 -1 -7 -3 3 -2 15 1 8 -5 9 -3 11 0 10 3 4 4 15 3 8 -2 7 2 9 -5 3 -5 -2 -6 -13 -8 -9 -8 -17 -9 8 -2 2 -6 5 -1 -6 -6 12 -4 0 -2 -27 6 -8 5 5 9 9 -1 -2 3 -6 -1 -14 8 -3 -2 0 -5 -8 -3 9 -6 -15 -4 7 -2 -15 0 -4 7 -5 2 -1 8 -7 6 -1 8 -5 2 -3 7 7 10 5 2 -2 3 -10 0 -6 3 -5 0 -8 -3 -11 2 1 3 -5 2 -5 -3 0 5 5 7 -5 3 11 6 0 5 -3 -2 -5 1 4 4 -6 -2 2 6 -5 4 -2 -4 -2 2 -2 -7 -4 -3 6 -4 8 3 2 -2 -6 -2 -10 0 -3 -6 -4 -3 -7 -12 2 -11 -22 -16 -7 -1 -7 -7 -2 -8 -5 -3 -2 5 -3 -2 0 -7 -11 3 2 5 -1 7 9 6 4 9 9 8 7 -1 0 5 16 8 4 5 -1 3 -4 -5 -8 -1 -3 5 5 5 0 3 -5 3 -4 7 -2 0 4 -7 -4 -12 -6 -2 -2 -4 -5 -2 -3 -4 -9 -2 -15 -14 -6 -11 -10 -4 -5 5 -8 3 -8 6 -9 -4 -8 -2 -8 7 2 9 -9 7 -9 2 -11 14 5 8 -7 5 -2 6 -4 0 -6 7 -18 0 -6 3 -4 4 -3 -2 -4 -7 -3 -2 -8 2 -9 0 1 -4 0 -10 -5 -2 7 -22 -2 -7 1 -5 -4 -7 3 -3 9 -4 4 1 13 1 9 1 7 -1 10 2 7 -2 4 -22 -1 -5 -5 -2 -5 -10 -18 -6 -1 -5 12 -3 4 3 11 -1 -4 -11 6 3 8 1 2 -4 12 -6 2 -8 18 -6 -1 -2 5 -11 11 -6 10 -3 10 1 4 -4 -3 -5 0 -12 -4 -2 0 -11 4 -6 7 -1 8 -6 -2 13 5 1 -10 12 -1 5 5 6 7 1 3 5 10 -6 9 3 1 3 19 -4 2 -3 15 -3 2 4 6 1 5 -6 10 0 -1 -22 5 -8 6 -2 9 9 5 -2 2 -14 -6 0 -2 -10 16 -5 19 2 2 -4 8 -3 -5 -8 -40 9 -17 -8 2 -12 -4 -13 3 -7 7 -1 17 -19 6 -1 1 -8 -6 -4 -18 -1 -10 14 3 4 -6 8 -23 13 -5 14 0 12 6 1 8 10 -6 8 -12 6 -2 18 -4 9 -10 1 -5 9 -10 -1 -4 -16 -9 -19 0 -7 -5 -6 -17 15 -8 4 -8 -1 -6 -5 -5 -11 11 -11 -11 8 2 -17 -4 -7 2 -6 24 -11 2 -6 10 -3 15 -13 13 -19 1 -6 14 -12 0 -5 19 -12 15 -13 21 -4 -4 -3 16 -1 11 -11 8 3 -6 10 12 -11 1 7 14 -8 -2 10 8 -8 15 8 -18 2 29 9 28 4 20 12 21 9 3 7 -7 10 -17 5 -23 -4 -29 -11 23 18 -3 6 5 12 20 8 4 -6 -12 -7 3 -4 23 8 6 -3 -5 -11 19 -12 15 7 3 -9 -6 -8 3 -14 -6 -4 20 1 7 9 -10 1 -4 6 8 7 13 -2 2 -8 47 -20 1 8 8 3 4 -5 14 0 15 -6 1 8 14 -8 -6 -8 7 -4 19 3 40 19 6 -9 -9 -8 -10 -2 4 -16 -3 -8 11 -5 6 -15 20 -4 11 3 -8 19 6 4 0 33 7 4 -3 10 -17 18 -9 -4 -5 3 21 5 15 -10 8 -11 -1 -13 15 -4 6 8 -1 9 7 -7 -3 -8 -13 -5 -16 2 -4 -9 7 -12 -10 -13 15 -10 -2 -10 8 7 -3 15 26 5 -19 -9 -2 -5 18 -1 -6 -3 15 -3 17 10 12 0 -6 17 11 -15 -12 -10 -10 -4 -2 -16 53 -5 -12 -12 35 -15 27 -4 -4 -4 28 3 35 -10 1 -8 24 -13 16 6 -14 5 30 6 25 0 17 8 4 13 -7 7 -24 11 -13 10 -16 6 12 2 41 -12 2 8 18 -4 25 2 10 9 27 0 1 -8 9 -4 17 7 4 -4 15 6 3 7 -12 4 16 20 11 5 12 -17 6 6 20 -2 16 6 2 -5 15 1 -7 -10 16 -6 -3 -5 44 7 -4 11 13 -9 17 2 -4 6 21 7 7 7 27 -4 28 5 4 14 8 3 1 7 11 -8 36 2 6 -3 16 13 11 -3 -7 -9 3 -7 22 5 20 -2 25 8 9 5 0 53",
+			"0 -665 0 0 0 0 10 7 27 11 4 5 0 10 4 3 -1 -10 22 3 12 10 -3 7 -13 2 -6 8 0 7 -19 -6 -6 -9 -17 0 -7 -12 -5 5 3 6 -5 6 0 0 0 -53",
+			"1316 -627 5 6 10 3 0 7 -7 7 -17 8 -16 6 -13 -2 -8 -5 -11 1 8 -7 -7 -5 -12 -1 17 -2 0 -6 -16 1 1 -9 10 0 1 -5 8 6 2 10 6 -10 23 1 12 -8",
+			"2774 119 3 1 1 5 -3 1 -3 -6",
+			"2719 68 -7 -4 -2 -3 9 6",
+			"2700 59 -3 0 -5 -5 4 1",
+			"843 423 -2 0 -3 -7 3 -1",
+			"857 474 5 4 -8 1 -5 -4",
+			"850 380 0 8 -3 2 -4 -7 6 -5",
+			"2351 57 -9 0 1 -2 9 0",
+			"2726 67 3 5 2 5 -4 -4",
+			"2485 91 5 -1 2 2 -4 4",
+			"2541 299 -1 3 -6 -1 -1 -2",
+			"2427 -76 0 -4 5 -11 0 6",
+			"2523 5 4 1 4 3 -4 0",
+			"2518 46 0 3 -5 0 4 -5",
+			"2425 36 -2 9 -2 -1 3 -8",
+			"2421 42 -3 1 1 -5 3 -1",
+			"2440 14 3 0 -8 2 0 -3",
+			"2454 61 -2 3 -6 0 2 -3",
+			"2306 24 -5 2 0 -5 4 0",
+			"2220 -12 3 4 -2 3 -4 -6",
+			"2749 -532 1 -5 7 -2 0 4",
+			"2182 -93 -2 -2 3 -12 1 6",
+			"195 -154 -2 0 -1 -6 1 -4 5 2 4 4",
+			"818 -202 -2 4 -3 -3 3 -4",
+			"952 -81 -7 0 3 -1 -1 -4 6 -1",
+			"710 0 4 6 -5 2 2 -3",
+			"747 -694 12 -2 3 -7 -9 -5 7 -20 19 -7 10 2 9 14 -8 6 3 6 7 -7 14 0 11 -5 13 4 12 11 17 3 7 6 -4 9 10 -5 13 5 9 11 -10 2 4 5 0 9 14 4 -1 6 11 -3 9 11 1 6 14 -3 6 5 -11 14 -6 0 -2 9 -7 -2 -18 -19 -3 7 -9 1 13 12 5 2 11 11 1 9 -4 8 -10 -6 -21 -7 23 19 -2 4 -23 -7 -3 -4 -14 -4 -18 -17 -9 -2 -17 4 -8 -2 -3 -7 6 -7 13 2 18 -2 -7 -9 17 -15 -8 -15 -13 -9 -14 4 7 -8 -15 -8 -1 -5 -11 -6 -1 11 -15 -3 -8 3 -46 -6 -13 -11 19 1 -22 -8 -1 -6 6 -17 12 -10 21 -2 -12 15 5 16 8 6",
+			"686 -705 10 8 8 14 -7 9 19 2 -6 3 8 15 10 -15 8 7 -2 14 8 8 6 -4 8 -18 1 -15 24 3 8 7 1 7 -10 3 10 13 -2 5 -24 13 -8 -5 -9 0 5 7 -10 9 -6 0 -14 -8 6 8 16 2 -9 13 -16 2 -1 5 -13 -1 9 4 -1 5 -9 4 -17 17 -5 16 0 12 12 2 6 17 -2 4 13 -3 17 4 12 9 13 5 7 4 19 1 4 15 -1 9 6 8 7 5 1 5 6 2 10 -12 -9 -27 14 -6 10 -9 1 -9 -5 -13 -11 -8 9 -16 -6 -9 5 -9 -5 -10 6 -3 22 5 7 -4 9 5 10 11 15 2 -2 13 2 13 9 1 6 6 16 -10 2 -8 5 -7 23 30 -5 4 9 5 -1 12 9 2 -2 8 7 -2 8 5 6 -1 5 4 -10 6 -10 2 -4 6 17 -10 7 0 2 4 8 3 3 4 0 11 -10 8 -12 1 -13 11 -51 1 -7 9 -12 5 -8 10 -11 11 -14 6 -8 7 4 0 3 -5 10 -7 11 -4 12 -12 12 -6 11 -4 10 0 5 3 -1 5 -7 4 -9 0 7 4 6 -1 -5 7 7 8 10 5 6 2 4 -3 8 6 -22 8 -2 -2 -7 8 -7 3 -3 -3 0 -5 10 -8 12 -2 -12 0 4 -5 -12 6 -8 2 -3 4 -22 8 -8 15 4 5 4 1 -12 3 -11 1 -11 6 2 3 -1 6 -5 6 -6 -4 4 9 -8 11 3 -6 -5 -11 -1 -1 -1 10 2 3 -1 9 3 0 1 6 -7 2 8 1 -3 5 -8 6 -6 7 -8 2 -3 4 -10 7 -5 5 -3 9 2 9 10 28 -3 11 -6 2 -2 -6 -3 -2 -3 -7 -1 0 -5 -9 2 -9 -9 -9 -2 -1 -11 3 -3 -4 -6 -2 -10 1 -9 -1 -7 2 3 3 -3 2 6 4 -3 1 -4 -4 -3 3 -4 0 -9 -6 -3 3 -14 -3 -6 3 -4 5 -5 3 -6 -1 2 2 -5 3 -4 10 3 10 -4 12 -2 15 2 8 4 9 5 6 5 9 6 1 5 4 13 -2 7 -2 2 2 4 -2 -1 -2 5 -4 2 -4 1 -10 4 -2 14 -3 10 2 0 5 -7 10 3 0 -4 11 -1 -4 -3 3 2 2 -2 13 -4 6 6 1 4 -1 10 1 5 -2 12 1 4 5 5 2 -2 8 -2 11 -1 1 1 7 -2 3 3 7 10 12 7 2 10 -4 4 -3 12 3 11 10 -1 -5 10 -7 1 -9 5 -4 4 3 3 -5 5 0 9 -5 4 -4 5 3 -7 5 3 6 -4 7 4 6 3 0 2 -5 -3 -4 -1 -6 13 -4 -3 -4 2 -2 3 6 6 0 4 2 2 6 15 -1 3 3 8 1 8 -4 9 -1 7 0 -8 1 4 6 6 0 7 4 -4 8 4 -2 6 1 6 3 6 6 1 4 3 1 6 5 0 4 2 -3 8 2 1 -2 8 0 8 2 8 3 13 10 2 7 4 11 4 2 1 4 -8 8 -3 2 -6 10 0 2 9 -6 1 7 3 2 8 -2 1 1 9 -9 6 -1 18 7 6 5 -3 8 11 -6 9 3 7 2 11 -1 12 7 11 9 4 2 9 0 2 4 4 13 -1 6 -2 8 -10 12 -5 3 -10 16 -4 -1 -3 7 2 19 -3 12 1 3 -5 8 0 5 -5 11 -3 3 -3 10 -5 1 -2 6 -15 -1 -6 2 -7 6 -4 0 -7 4 -8 6 -3 4 -4 0 2 3 -1 8 1 4 -2 12 -8 7 -4 9 -7 9 -7 6 10 -12 1 -5 -4 0 -3 8 -4 3 -1 6 -4 9 -6 6 -3 5 -9 5 -10 0 -8 -4 -6 0 -5 -7 2 9 8 5 0 8 4 3 1 4 -7 11 -5 3 -14 4 -14 2 -6 -2 3 5 -3 15 -11 2 -11 -3 1 11 7 4 3 -3 0 7 -7 -3 -3 2 5 2 -7 7 -3 13 -11 3 -4 7 -1 4 7 6 6 1 2 9 -10 7 -5 6 -1 7 -10 5 -2 7 2 5 5 9 -7 -2 -12 7 -2 11 -9 -2 6 -10 -9 8 -4 -2 3 -6 9 -1 -9 -1 -4 6 -7 -5 -2 -5 9 0 -9 -5 3 -4 -8 -3 -2 -4 6 -7 0 -14 -2 -7 8 0 -8 -3 4 -5 -8 -6 -4 0 6 -4 -2 -3 8 -1 0 4 7 -8 -1 -4 6 -5 -5 -3 3 -14 4 -3 -2 -7 -9 1 -2 -6 3 -10 3 -8 -3 -14 0 -5 3 0 5 -15 3 -4 2 -9 3 -4 -1 -5 3 -7 -3 -14 3 -10 -1 -6 3 -5 4 -17 -1 -5 2 -5 -1 -5 0 -13 2 -2 2 -11 0 -15 -2 -11 -8 -6 -1 -3 -8 -5 -11 -5 -10 -6 -6 -6 -4 -6 1 -4 -8 -14 -3 -3 -11 -25 -3 -3 -6 -10 -8 -4 2 -3 -4 -9 5 -7 6 -4 2 -5 -2 -2 -2 3 -6 -4 2 -1 -1 -8 3 -2 3 -7 0 -6 10 -4 -1 -3 3 -1 0 -4 8 -5 4 -8 -2 -1 0 -11 1 -3 -1 -6 -6 -8 -2 -5 2 -2 -8 -5 -3 0 -8 7 4 5 -7 2 -2 -5 -3 1 -2 -3 -7 -2 -2 2 -2 -4 -5 0 1 -3 -8 -5 -4 0 -4 -2 -2 -4 1 -6 -8 -9 -7 -6 1 -3 -3 1 -8 -1 -14 -5 -4 0 -6 -3 -16 -15 -8 -3 -5 4 -8 3 -10 -3 -8 -4 -8 -2 -9 -4 -8 -6 -13 -3 -3 -4 -9 -4 -5 -9 3 -10 -3 -4 -1 -5 -11 -12 -7 -5 0 -3 -10 -5 -1 -4 1 -2 -6 -7 -4 -2 0 -5 -5 -1 -8 -9 -8 -15 1 -4 -9 -3 -6 -3 0 6 3 10 13 14 1 6 9 9 3 8 5 9 0 3 3 0 7 8 -4 5 -4 -6 -14 -11 1 -5 -3 -7 -5 -3 -1 -3 -4 2 -7 -4 -4 -6 7 -1 0 -5 -7 -7 -5 -3 -4 -9 -4 -7 -7 -16 -8 -6 -9 -4 -7 0 -1 -6 -10 -11 0 -6 -4 -2 -1 -6 -10 -10 -1 -9 -4 -6 2 -8 -3 -14 3 -8 2 -19 -2 -15 -5 -13 14 3 3 2 0 7 3 -9 -9 -14 -9 -4 -4 -7 -12 -1 0 -5 -4 2 -6 -3 0 -12 -3 5 -2 -11 -6 -9 -4 4 -6 -5 0 -8 7 -11 -8 8 -4 -5 -1 -9 -9 3 3 -5 -8 -10 -5 -1 0 -7 -9 -8 -7 -9 4 10 -13 1 -14 -10 -15 -7 -22 -5 -9 1 -19 -8 -1 -5 -15 4 4 4 -3 6 -8 -2 -2 4 -10 6 -7 1 4 -5 -5 -2 4 -11 7 -4 -1 -3 -8 4 -20 21 6 4 -7 8 -6 2 -12 8 -1 3 -14 7 -3 5 -10 3 -27 10 10 -10 23 -11 12 -11 5 -14 -7 3 -6 -4 0 6 -13 -7 -8 4 -5 -7 1 -4 -6 -4 -10 2 -12 -9 2 -5 -8 -9 16 -20 6 3 9 -6 8 0 4 -4 -5 -9 2 -5 -13 7 -8 -3 -19 1 -6 -8 5 -2 -15 -4 21 -10 14 -3 0 7 15 0 2 -12 -17 -3 -3 -6 -21 -10 4 -7 16 -1 9 -6 8 -11 22 -11 11 1 12 -8 18 8 8 -1 16 7 16 -1 12 4 20 3 16 -2 15 7 18 2 19 9 8 -6 21 -2 21 -10 7 2 -18 6 7 2 27 -12 18 13 7 -11 0 10 12 -5 16 2 23 9 20 1 13 8 -11 6 14 3 21 -1 7 -3 12 6 1 6 8 8 3 -5 -7 -11 2 -4 16 -7 -24 3 4 -4 17 -5 15 13 6 -2 16 6 8 -2 24 3 -9 -10 11 -1 4 5 6 -2 -3 10 9 3 -3 -6 16 -13 -8 -4 3 -7 -14 -6 -4 -7 1 -13 15 -11",
+			"784 -585 -8 10 -7 -4 4 -5",
+			"692 -755 -10 6 -15 -6 18 -9",
+			"598 -722 -13 -9 11 -4 7 6",
+			"640 -738 19 1 3 8 -10 6 16 4 -1 13 -20 7 -12 -11 -17 -10 21 -3 -11 -7",
+			"761 -614 2 -3 21 11 3 6 11 5 -6 4 -21 -8 -8 10 -7 2 -2 -7 -11 1 7 -7 2 -20 4 -3",
+			"835 -655 4 10 -15 4 -2 -6 4 -7",
+			"804 -733 18 2 7 10 -25 1 -11 -9",
+			"658 -778 1 21 -21 2 5 -10 -23 2 5 -15 25 -4",
+			"686 -786 25 4 14 8 -7 2 11 10 22 -1 18 -5 28 3 8 12 -19 7 -53 -1 -29 -4 -1 -17 -8 -9 -17 2 -13 -8 8 -5",
+			"516 -794 -13 18 -5 -8 -14 8 -3 8 -20 -2 26 -23",
+			"574 -772 22 5 -3 9 -10 5 -14 -3 -29 11 -13 -6 25 -7 -38 4 -14 -4 15 -20 23 4 12 10 17 1 -9 -13 14 -7",
+			"695 -741 22 4 -14 17 -17 0 2 11 -10 0 -3 -25",
+			"660 -674 10 4 5 9 -6 4 -25 -7 10 -11",
+			"524 -717 14 -6 20 5 2 -5 10 7 4 11 8 -2 -6 -22 17 6 12 21 -2 7 29 16 -10 2 -7 9 9 -3 1 6 -8 3 -18 -2 -12 -7 -7 6 -30 7 -15 0 -5 -10 -22 -3 -5 -9 20 -3 24 0 -17 -6 -31 1 -6 -5 22 -8 -17 2 -9 -5 3 -11 10 -7 21 -7",
+			"482 -741 20 0 14 11 -28 12 -9 7 -4 10 -18 6 -9 -8 -15 -5 17 -27 -8 -9 27 -3",
+			"996 -453 -10 15 10 1 -5 6 13 -1 7 4 -4 3 0 4 9 -2 -7 9 10 2 -4 9 -4 0 0 -5 -4 3 2 -5 -3 -5 -3 5 -9 5 7 -7 -8 0 0 -3 -9 3 -11 -1 -6 1 -1 -4 7 -6 -3 -1 12 -21 4 -7",
+			"1200 -909 68 20 -19 6 -46 2 36 3 7 6 23 -7 -14 22 25 -12 20 3 16 -8 32 8 -43 22 -20 -1 -6 9 9 11 -16 11 -6 13 27 10 -1 7 -20 -1 -7 5 14 6 6 13 -5 7 5 11 -21 5 13 2 -1 5 -13 4 -16 -8 -21 10 23 -4 15 7 -2 12 -19 -5 21 11 4 17 -20 -1 -4 -9 -11 -5 -7 9 -12 -1 -6 8 54 5 -34 21 -33 7 -14 -4 2 6 -8 5 -8 12 -18 12 -31 4 5 3 -12 3 8 8 -5 3 2 7 -13 14 -5 22 -3 9 -8 2 -15 -9 1 -7 -8 5 -11 -1 -5 -5 -5 -12 -16 -17 1 -13 -4 5 -4 -16 -7 -2 -3 -10 5 -6 -7 -4 7 -15 11 2 3 -3 -17 0 3 -4 14 -2 8 -18 -16 -1 -14 -5 -1 -6 21 6 1 -10 -13 -1 2 -5 -16 2 -7 -3 0 -13 7 -6 -8 -4 -4 -22 -19 -14 1 -5 -40 -10 -37 4 -10 -6 9 -4 -18 -2 -3 -6 36 -2 -3 -7 -21 4 -22 -8 -2 -10 51 -11 12 -18 -20 0 3 -8 29 -12 13 1 4 -14 49 -9 42 8 -12 -10 46 12 8 -11 -15 -9 66 -13"
+		];
+	}));
+	// www/diagrams/regions/map.ts
+	/** `null` unless all names are those of known cities. */
+	function croppedMap(names, size) {
+		const places = names.flatMap((name) => Object.hasOwn(PLACES, name) ? [PLACES[name] ?? [0, 0]] : []);
+		if (places.length < names.length) return null;
+		const west = westernmost(places.map(([x]) => x));
+		const cities = places.map(([x, y]) => ({
+			x: x < west ? x + WORLD_WIDTH : x,
+			y
+		}));
+		const east = Math.max(...cities.map(({ x }) => x));
+		const [north, south] = [Math.min(...cities.map(({ y }) => y)), Math.max(...cities.map(({ y }) => y))];
+		const scale = Math.min(SPREAD.x * size.width / (east - west), SPREAD.y * size.height / (south - north), size.width / (LEAST_SPAN * WORLD_WIDTH));
+		const onMap = ({ x, y }) => ({
+			x: size.width / 2 + (x - (west + east) / 2) * scale,
+			y: .42 * size.height + (y - (north + south) / 2) * scale
+		});
+		let land;
+		return {
+			pins: cities.map(onMap),
+			land: () => land ??= landPath(onMap, size)
+		};
+	}
+	/** The map leaves out the widest gap between the cities, which need not be the Pacific. */
+	function westernmost(xs) {
+		const sorted = xs.toSorted((a, b) => a - b);
+		const gapBefore = (i) => (sorted[i] ?? 0) - (sorted[i - 1] ?? (sorted.at(-1) ?? 0) - 2880);
+		let first = 0;
+		for (let i = 1; i < sorted.length; i++) if (gapBefore(i) > gapBefore(first)) first = i;
+		return sorted[first] ?? 0;
+	}
+	/** Points beyond the map move to its edge. So it needs no clip path, whose id would clash between figures. */
+	function landPath(onMap, { width, height }) {
+		let path = "";
+		for (const coast of COASTS) {
+			const steps = coast.split(" ").map(Number);
+			for (const shift of [
+				-WORLD_WIDTH,
+				0,
+				WORLD_WIDTH
+			]) {
+				const points = [];
+				let [x, y, isSeen] = [
+					shift,
+					0,
+					false
+				];
+				for (let i = 0; i < steps.length; i += 2) {
+					x += steps[i] ?? 0;
+					y += steps[i + 1] ?? 0;
+					const at = onMap({
+						x,
+						y
+					});
+					const point = {
+						x: clamp$1(at.x, 0, width),
+						y: clamp$1(at.y, 0, height)
+					};
+					isSeen ||= point.x === at.x && point.y === at.y;
+					const last = points.at(-1);
+					if (!last || Math.hypot(point.x - last.x, point.y - last.y) >= LEAST_STEP) points.push(point);
+				}
+				if (isSeen && points.length > 3) path += `M${points.map((point) => `${point.x.toFixed(1)} ${point.y.toFixed(1)}`).join(" ")}Z`;
+			}
+		}
+		return path;
+	}
+	var LEAST_SPAN, SPREAD, LEAST_STEP;
+	var init_map = __esmMin((() => {
+		init_coasts();
+		init_geometry();
+		/** A map shows at least this share of the equator, so that its coasts can be recognised. */
+		LEAST_SPAN = .13;
+		/** The share of the map's width and height that the cities span at most. */
+		SPREAD = {
+			x: .7,
+			y: .5
+		};
+		/** In px. Closer points of a coast would look the same, and cost time in every frame. */
+		LEAST_STEP = 2;
+	}));
+	// www/diagrams/regions/layout.ts
+	/** A zone for each region, and an untitled one for those who have none. */
+	function regionZones$1(frame, titleOf) {
+		const { regions = [], servers, clients } = frame;
+		const place = (name) => CITIES.findIndex((city) => city.name === name);
+		const ordered = regions.every(({ name }) => place(name) >= 0) ? regions.toSorted((a, b) => place(a.name) - place(b.name)) : regions;
+		const zone = (region, has) => ({
+			kind: "region",
+			region,
+			title: region && titleOf(region),
+			servers: servers.map(({ id }) => id).filter(has),
+			clients: clients.map(({ id }) => id).filter(has)
+		});
+		const zones = ordered.map(({ name, members }) => zone(name, (id) => members.includes(id)));
+		zones.push(zone("", (id) => !regions.some(({ members }) => members.includes(id))));
+		return zones.filter((one) => one.servers.length + one.clients.length > 0);
+	}
+	/** `looks` are the sizes that the servers may have, the largest first. */
+	function layOutRegions(zones, size, looks, groups) {
+		const key = JSON.stringify([
+			zones,
+			size.width,
+			size.height,
+			looks
+		]);
+		const sidesKey = key + JSON.stringify(groups);
+		let layout = withSides.get(sidesKey);
+		if (layout) return layout;
+		if (withSides.size >= MOST_CACHED$1) for (const one of [cache$2, withSides]) one.clear();
+		const placed = cache$2.get(key) ?? search(zones, size, looks);
+		layout = {
+			...placed,
+			groups
+		};
+		cache$2.set(key, placed);
+		withSides.set(sidesKey, layout);
+		return layout;
+	}
+	/** The drawing grows until the cards fit, and is then scaled down. */
+	function search(zones, given, looks) {
+		const labelled = looks.filter(({ lines }) => lines > 0);
+		for (let scale = 1;; scale *= 1.1) {
+			const enlarged = (length) => Math.round(Math.max(1, length) * scale);
+			const size = {
+				width: enlarged(given.width),
+				height: enlarged(given.height)
+			};
+			const map = scale === 1 && zones.length > 1 ? croppedMap(zones.map(({ region = "" }) => region), size) : null;
+			const inRows = (cards) => placeInRows(cards, size);
+			const spread = (cards) => shareOf(cards, size) <= FULLEST ? placeNear(cards, zigzag(cards, size), size, false) : null;
+			const onMap = (most) => map && firstThatFits(zones, labelled, size, map, (cards) => shareOf(cards, size) <= most ? placeNear(cards, map.pins, size, true) : null);
+			const found = onMap(AIRY) ?? onMap(FULLEST) ?? firstThatFits(zones, labelled, size, null, spread) ?? firstThatFits(zones, looks, size, null, inRows);
+			if (found) return found;
+		}
+	}
+	function firstThatFits(zones, looks, size, map, place) {
+		const most = Math.max(...zones.map(({ servers }) => servers.length));
+		for (const look of looks) for (const length of new Set(ROW_LENGTHS.map((one) => Math.max(1, Math.min(one, most))))) {
+			const cards = zones.map((zone) => cardOf$1(zone, look, length));
+			const boxes = place(cards);
+			if (boxes) return finished$1(zones, cards, boxes, {
+				...look,
+				size,
+				map
+			});
+		}
+		return null;
+	}
+	function finished$1(zones, cards, boxes, given) {
+		const seats = cards.map((card, i) => card.seatsAt(boxes[i]));
+		const grounds = zones.map((zone, i) => ({
+			...zone,
+			box: boxes[i],
+			heading: seats[i]?.heading
+		}));
+		const placed = byNumber(zones, seats);
+		const anchors = seats.map(({ servers }, i) => meanOf(servers) ?? middleOf(boxes[i]));
+		const bends = anchors.map((from, i) => anchors.map((to, k) => i < k ? bestBend(from, to, boxes.filter((_, n) => n !== i && n !== k), given.size) : 0));
+		const bendOf = (from, to) => (bends[from]?.[to] ?? 0) - (bends[to]?.[from] ?? 0);
+		const cardAt = (point) => boxes.findIndex((box) => isInBox(point, {
+			...box,
+			x: box.x - 2,
+			width: box.width + 4
+		}));
+		const clearanceAt = (point) => placed.servers.includes(point) ? given.r + 10 : 4;
+		return {
+			...given,
+			...placed,
+			grounds,
+			arrangement: arrangementOf$1(zones),
+			hasCaption: false,
+			arch(from, to) {
+				const [one, other] = [cardAt(from), cardAt(to)];
+				if (one === other) return void 0;
+				return trimmed(bent(from, to, bendOf(one, other)), clearanceAt(from), clearanceAt(to));
+			},
+			arcBetween(...ends) {
+				const [one = 0, other = 0] = ends.map((ground) => grounds.indexOf(ground));
+				return bent(anchors[one], anchors[other], bendOf(one, other));
+			}
+		};
+	}
+	function meanOf(points) {
+		if (points.length === 0) return void 0;
+		const mean = (axis) => points.reduce((sum, point) => sum + point[axis], 0) / points.length;
+		return {
+			x: mean("x"),
+			y: mean("y")
+		};
+	}
+	var ROW_LENGTHS, FULLEST, AIRY, cache$2, withSides, MOST_CACHED$1, shareOf, zigzag;
+	var init_layout = __esmMin((() => {
+		init_layout$2();
+		init_message_paths();
+		init_geometry();
+		init_arcs();
+		init_cards();
+		init_cities();
+		init_map();
+		/** How many servers stand in a row of a card. The first that fits is used. */
+		ROW_LENGTHS = [
+			3,
+			5,
+			2
+		];
+		/** Cards that cover more of the map than this share would leave little of it to see, and no way for the messages. */
+		FULLEST = .45;
+		/** The servers get smaller if that keeps the cards within this share. */
+		AIRY = .27;
+		cache$2 = /* @__PURE__ */ new Map();
+		withSides = /* @__PURE__ */ new Map();
+		MOST_CACHED$1 = 32;
+		shareOf = (cards, area) => cards.reduce((sum, { width, height }) => sum + width * height, 0) / (area.width * area.height);
+		/** From left to right. Every other card stands higher, so that no link has to cross one. */
+		zigzag = ({ length }, { width, height }) => Array.from({ length }, (_, i) => ({
+			x: width * (i + .4) / (length - .2),
+			y: height * (length < 3 ? .5 : i % 2 === 0 ? .74 : .26)
+		}));
+	}));
+	// www/diagrams/regions/titles.ts
+	var regionTitle;
+	var init_titles = __esmMin((() => {
+		init_appearance();
+		init_cities();
+		/** The name that an author has given a region, or that of its city, or else the one in the scenario. */
+		regionTitle = (ui, region) => ui.appearance?.names.get(region) ?? ui.names?.get(region) ?? translated(ui, cityNamed(region)?.title ?? region);
+	}));
+	// www/diagrams/style/regions.css?inline
+	var regions_default;
+	var init_regions$1 = __esmMin((() => {
+		regions_default = "svg.cluster .regions-map {\n  text-anchor: middle;\n  pointer-events: none;\n}\n\nsvg.cluster .regions-map .coast {\n  fill: light-dark(#e6e4da, #272a30);\n  will-change: transform;\n  -webkit-mask: linear-gradient(to right, #0000, #000 7% 93%, #0000) view-box, linear-gradient(#0000, #000 9% 88%, #0000) view-box;\n  -webkit-mask-composite: source-in, source-over;\n  mask: linear-gradient(to right, #0000, #000 7% 93%, #0000) view-box intersect, linear-gradient(#0000, #000 9% 88%, #0000) view-box;\n}\n\nsvg.cluster .regions-map .pin {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .regions-map .pin path {\n  stroke: var(--ink-faint);\n  stroke-width: .8px;\n}\n\nsvg.cluster .regions-map .distance path {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: .1 4;\n  stroke-linecap: round;\n}\n\nsvg.cluster .regions-map .distance rect {\n  fill: var(--card);\n}\n\nsvg.cluster .regions-map .distance text, svg.cluster .regions-map .verdict {\n  fill: var(--ink-soft);\n  font-size: 11px;\n}\n\nsvg.cluster .regions-map .distance.cut path {\n  stroke: var(--cut);\n}\n\nsvg.cluster .regions-map .distance.cut text {\n  fill: var(--cut);\n}\n\nsvg.cluster .regions-map .region-card {\n  outline: none;\n}\n\nsvg.cluster .regions-map .card {\n  fill: var(--card);\n  fill-opacity: .8;\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .regions-map .title {\n  fill: var(--ink);\n  font-weight: 700;\n}\n\nsvg.cluster .regions-map .verdict {\n  font-weight: 600;\n}\n\nsvg.cluster .regions-map .minority .card, svg.cluster .regions-map .stray {\n  fill: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster .regions-map .stray {\n  stroke: var(--cut);\n  stroke-dasharray: 3 3;\n}\n\nsvg.cluster .regions-map .minority .verdict {\n  fill: var(--warn);\n}\n\nsvg.cluster .regions-map .lost .card {\n  fill: var(--bad-soft);\n}\n\nsvg.cluster .regions-map .lost .verdict {\n  fill: var(--bad);\n}\n\nsvg.cluster .regions-map [role=\"button\"] .card {\n  cursor: pointer;\n  pointer-events: auto;\n}\n\nsvg.cluster .regions-map [role=\"button\"]:hover .card {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .regions-map .selected .card, svg.cluster .regions-map [role=\"button\"]:focus-visible .card {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n";
+	}));
+	// www/diagrams/regions/drawing.ts
+	var drawing_exports = /* @__PURE__ */ __exportAll({
+		REGIONS_LAYER: () => REGIONS_LAYER,
+		styles: () => regions_default
+	});
+	function stageLooks({ clients }, ui) {
+		const clientExtra = extraForNames(clients, ui);
+		return STEADY$1.map((look) => ({
+			...look,
+			clientExtra,
+			...!ui.isSteady && { notes: noteCount(ui, look.r) }
+		}));
+	}
+	var STEADY$1, REGIONS_LAYER;
+	var init_drawing = __esmMin((() => {
+		init_client();
+		init_server_labels();
+		init_layer();
+		init_layout();
+		init_titles();
+		init_regions$1();
+		/** The first have a line for a server's role, and one for its value. */
+		STEADY$1 = [
+			{
+				r: 25,
+				lines: 1,
+				notes: 1
+			},
+			{
+				r: 21,
+				lines: 1,
+				notes: 1
+			},
+			{
+				r: 21,
+				lines: 1
+			},
+			{
+				r: 17,
+				lines: 1
+			},
+			{
+				r: 17,
+				lines: 0
+			},
+			{
+				r: 13,
+				lines: 0
+			}
+		];
+		REGIONS_LAYER = {
+			room: {},
+			layOut(frame, size, ui, looksFor) {
+				const zones = regionZones$1(frame, (region) => regionTitle(ui, region));
+				return layOutRegions(zones, size, looksFor?.(zones) ?? stageLooks(frame, ui), frame.groups);
+			},
+			place: (view) => placeRegions(view)
+		};
+	}));
+	// www/diagrams/regions/load.ts
+	init_lazy();
+	init_preload_helper();
+	var REGIONS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_drawing(), drawing_exports)), void 0, {}.url));
 	// www/diagrams/past.ts
 	var init_past = __esmMin((() => {}));
 	// www/diagrams/appearance/arrow-labels.ts
@@ -18738,7 +19941,7 @@ ${[...lines, ...below].join("\n")}
 		reserved: () => [],
 		place(view, texts, outlines = []) {
 			const rounds = view.ui.spotlight?.rounds ?? [];
-			const key = keyOf(rounds, view.layout.size, view.ui.isStill ?? false);
+			const key = keyOf$1(rounds, view.layout.size, view.ui.isStill ?? false);
 			const arrows = arrowsOf(rounds, view, texts);
 			const taken = [...obstaclesIn(view, texts, outlines), ...key.map(({ box }) => box)];
 			return {
@@ -18830,7 +20033,7 @@ ${[...lines, ...below].join("\n")}
 		return lines;
 	}
 	/** The key is centred at the bottom. */
-	function keyOf(rounds, size, canGrow) {
+	function keyOf$1(rounds, size, canGrow) {
 		return keyLines(rounds, size.width, canGrow).flatMap((line, i, { length }) => line.items.map(({ text, x, width, round: one }) => ({
 			lines: [text],
 			round: one,
@@ -18940,7 +20143,7 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/appearance/cluster-layout.ts
 	init_partition();
 	init_appearance();
-	init_layout$1();
+	init_layout$2();
 	init_server_labels();
 	init_server_room();
 	init_zones();
@@ -18990,8 +20193,14 @@ ${[...lines, ...below].join("\n")}
 		const first = (group) => servers.findIndex(({ id }) => group.includes(id));
 		return [...groups].sort((a, b) => first(a) - first(b));
 	}
+	/** Clients that a story has not introduced yet keep their room. */
+	var shownClients = ({ clients }, { appearance }) => appearance?.hidden.includes("clients") ? [] : clients;
+	var layerWithLayout = ({ appearance }) => appearance?.layers.find(({ layOut }) => layOut);
+	var looksOnMap = (zones, ui) => [...RADII.crowded.map((r) => serverLook(r, 1, zones, ui)), ...BARE_RADII.map((r) => serverLook(r, 0, zones, ui))];
+	/** A map is not too flat on a phone, and has more room for more members. */
+	var mapHeight = ({ servers }, width) => servers.length > 5 || width < 400 ? 330 : 280;
 	function zonesFor(whole, ui) {
-		const clients = ui.appearance?.hidden.includes("clients") ? [] : whole.clients;
+		const clients = shownClients(whole, ui);
 		const keepsOrder = ui.spotlight?.keepsOrder && needsRows(ui);
 		const groups = whole.groups && (keepsOrder ? byFirstServer(whole.groups, whole) : leftToRight(whole.groups));
 		const frame = {
@@ -19018,6 +20227,11 @@ ${[...lines, ...below].join("\n")}
 				width: Math.max(1, Math.round(given.width / zoom)),
 				height: Math.max(1, Math.round(given.height / zoom))
 			};
+			const own = layerWithLayout(ui)?.layOut?.({
+				...frame,
+				clients: shownClients(frame, ui)
+			}, size, ui, (placed) => looksOnMap(placed, ui));
+			if (own) return own;
 			const hasCaption = !ui.isOnStage && !isHidden(ui, "legend") && size.height >= 180;
 			const { groups } = frame;
 			const arrangement = arrangementOf$1(zones);
@@ -19084,6 +20298,7 @@ ${[...lines, ...below].join("\n")}
 	function findHeight(frame, ui, partitions) {
 		const zoom = zoomAt(ui.size.cluster.width, ui);
 		const width = Math.max(1, Math.round(ui.size.cluster.width / zoom));
+		if (layerWithLayout(ui)) return Math.ceil(mapHeight(frame, width) * zoom);
 		let height = 0;
 		for (const groups of [null, ...partitions]) {
 			const zones = zonesFor(summarizeBySide({
@@ -19323,14 +20538,14 @@ ${[...lines, ...below].join("\n")}
 			from,
 			to
 		}) && !areApart(from, to, layout)) others.push(...segmentsOf(linkPath(from, to, layout)));
-		return SAMPLES$1.toSorted((a, b) => Math.abs(a - .5) - Math.abs(b - .5)).map((share) => pointOnPath(path, share)).find((at) => {
+		return SAMPLES$2.toSorted((a, b) => Math.abs(a - .5) - Math.abs(b - .5)).map((share) => pointOnPath(path, share)).find((at) => {
 			const box = boxAround(at, SIGN$1);
 			return !taken.some((other) => overlap$2(box, other)) && !others.some((line) => crosses(line, grown(box, 2)));
 		});
 	}
 	/** Covers the arrows on other links. A cross on one of them would seem to say that its message is lost. */
 	function arrowBoxes({ layout, ui }, isOwn) {
-		return (ui.spotlight?.rounds ?? []).flatMap(({ links }) => links).filter((link) => !isOwn(link)).flatMap((link) => pathOf(layout, link) ?? []).flatMap((path) => SAMPLES$1.map((t) => boxAround(pointOnPath(path, t), {
+		return (ui.spotlight?.rounds ?? []).flatMap(({ links }) => links).filter((link) => !isOwn(link)).flatMap((link) => pathOf(layout, link) ?? []).flatMap((path) => SAMPLES$2.map((t) => boxAround(pointOnPath(path, t), {
 			width: 6,
 			height: 6
 		})));
@@ -19338,7 +20553,7 @@ ${[...lines, ...below].join("\n")}
 	var LINKS, SIGN$1, CROSS$3, ARROWHEAD;
 	var init_links = __esmMin((() => {
 		init_lit_html();
-		init_layout$1();
+		init_layout$2();
 		init_links$1();
 		init_message_paths();
 		init_partition_sides();
@@ -19965,7 +21180,7 @@ ${[...lines, ...below].join("\n")}
 	var init_quorums = __esmMin((() => {
 		init_lit_html();
 		init_appearance();
-		init_layout$1();
+		init_layout$2();
 		init_zones();
 		init_geometry();
 		init_large_clusters();
@@ -20034,7 +21249,7 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/appearance/regions.ts
 	/** Bold Chinese characters reach up to 2 px higher than the box of an ordinary line. */
 	function titleBox(at) {
-		const box = lineBox(at, textWidth(at.title, TITLE$1.size, true));
+		const box = lineBox(at, textWidth(at.title, TITLE$3.size, true));
 		return {
 			...box,
 			y: box.y - 2,
@@ -20083,7 +21298,7 @@ ${[...lines, ...below].join("\n")}
 	var init_regions = __esmMin((() => {
 		init_lit_html();
 		init_appearance();
-		init_layout$1();
+		init_layout$2();
 		init_partition_sides();
 		init_zones();
 		init_geometry();
@@ -20097,12 +21312,12 @@ ${[...lines, ...below].join("\n")}
 					title,
 					region,
 					x: round$1(box.x + box.width / 2),
-					y: round$1(box.y + TITLE$1.height)
+					y: round$1(box.y + TITLE$3.height)
 				} : []);
 				return {
 					boxes: titles.map(titleBox),
 					draw: () => b`<g class="regions" aria-hidden="true"><path class="divide" d=${divides(layout)} />
-        ${titles.map(({ title, region, x, y }) => b`<text data-name=${editableName(ui, region)} x=${x} y=${y} font-size=${TITLE$1.size}>${title}</text>`)}</g>`
+        ${titles.map(({ title, region, x, y }) => b`<text data-name=${editableName(ui, region)} x=${x} y=${y} font-size=${TITLE$3.size}>${title}</text>`)}</g>`
 				};
 			}
 		});
@@ -20144,6 +21359,11 @@ ${[...lines, ...below].join("\n")}
 			about: "A named box for each `region` in the scenario. A dashed line marks a partition, and each box counts the voters on its side.",
 			extraDrawing: ({ regionsLayer }, regions) => regions.length > 0 ? regionsLayer(regions) : null
 		},
+		map: {
+			label: "Map",
+			about: "Each `region` as a card, with the round trips between them. Known cities stand on a map if there is room, and other regions from left to right.",
+			isMap: true
+		},
 		voters: {
 			label: "Voters",
 			about: "An outline around the voters; during joint consensus, one for the old set and one for the new. Each set counts its votes during an election, its acknowledged replicas while an entry is uncommitted and all voters are reachable, and otherwise its available servers. A tick marks a majority, and a set turns red if too few of its servers are available.",
@@ -20180,6 +21400,7 @@ ${[...lines, ...below].join("\n")}
 			if ("drawing" in layer) drawings.push(layer.drawing);
 			const extra = "extraDrawing" in layer && EXTRA_LAYERS.value && layer.extraDrawing(EXTRA_LAYERS.value, regions);
 			if (extra) drawings.push(extra);
+			if ("isMap" in layer && REGIONS.value && regions.length > 0) drawings.push(REGIONS.value.REGIONS_LAYER);
 		}
 		return drawings;
 	}
@@ -20205,7 +21426,11 @@ ${[...lines, ...below].join("\n")}
 	/** Equal fields give the same object, so that the diagrams can tell when to draw again. */
 	function appearanceOf(fields) {
 		const lacksLayers = EXTRA_LAYERS.value === null && needsExtraLayers(fields.show ?? []);
-		const key = JSON.stringify([fields, lacksLayers]);
+		const key = JSON.stringify([
+			fields,
+			lacksLayers,
+			REGIONS.value === null
+		]);
 		const appearance = cache$1.get(key) ?? build(fields);
 		if (cache$1.size >= MOST_CACHED) cache$1.clear();
 		cache$1.set(key, appearance);
@@ -20315,7 +21540,7 @@ ${[...lines, ...below].join("\n")}
 			}
 			/** Whether this is a server that is down or paused. */
 			isStopped(name) {
-				return isServer(name) && (this.paused.has(name) || !this.server(serverNumber(name)).isUp);
+				return isServer$1(name) && (this.paused.has(name) || !this.server(serverNumber(name)).isUp);
 			}
 			/** How many of the voters these servers are, by the configuration of one server, or else by the current one. */
 			count(names, knownTo) {
@@ -21408,7 +22633,7 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/trace-queries/removed-logs.ts
 	init_scenario();
 	init_format();
-	init_layout();
+	init_layout$1();
 	var isCompacted = ({ id, snapshot, configuration: { voters, outgoing, learners } }) => snapshot !== null && ![
 		...voters,
 		...outgoing,
@@ -21476,7 +22701,7 @@ ${[...lines, ...below].join("\n")}
 	init_phrase();
 	init_appearance();
 	init_compare();
-	init_layout();
+	init_layout$1();
 	init_show();
 	init_placed_entries();
 	init_results();
@@ -22219,7 +23444,7 @@ ${[...lines, ...below].join("\n")}
 	/** The line under an entry is solid on disk, dotted in the page cache, and wavy if a lying disk claims it. In memory it has none. */
 	var STORAGE$1 = {
 		draw(s, { grid }) {
-			const first = cellAt(grid.from, grid);
+			const first = cellAt$1(grid.from, grid);
 			const y = first.y + grid.cell.height + clamp$1(first.y - 1, 3, 5);
 			const paths = {
 				"on-disk": "",
@@ -22230,7 +23455,7 @@ ${[...lines, ...below].join("\n")}
 			if (snapshot > 0) paths["on-disk"] = underline("on-disk", first.x, y, snapshot);
 			for (const { index } of s.log) {
 				const storage = storageOf(index, s);
-				if (storage !== "in-memory" && isInView(index, grid)) paths[storage] += underline(storage, cellAt(index, grid).x, y, sizedFor(index, grid).cell.width);
+				if (storage !== "in-memory" && isInView(index, grid)) paths[storage] += underline(storage, cellAt$1(index, grid).x, y, sizedFor(index, grid).cell.width);
 			}
 			return Object.entries(paths).map(([storage, d]) => b`<path class=${storage} d=${d} />`);
 		},
@@ -22249,7 +23474,7 @@ ${[...lines, ...below].join("\n")}
 		draw(s, { grid }) {
 			const bar = (index, look) => {
 				if (s.twoPhase || index === 0 || index + 1 < grid.from || index + 1 > grid.from + grid.count) return A$1;
-				return b`<path class=${look} d="M${columnAt(index + 1, grid)} ${round$1(cellAt(index, grid).y - 3)}v${round$1(grid.cell.height + 6)}" />`;
+				return b`<path class=${look} d="M${columnAt(index + 1, grid)} ${round$1(cellAt$1(index, grid).y - 3)}v${round$1(grid.cell.height + 6)}" />`;
 			};
 			return [bar(s.commitIndex, "commit-bar"), s.lastApplied < s.commitIndex ? bar(s.lastApplied, "applied-bar") : A$1];
 		},
@@ -22260,7 +23485,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_geometry();
 	init_selectable();
-	init_layout();
+	init_layout$1();
 	var OVERVIEW_HEIGHT = 12;
 	/**
 	* The overview above the logs: the length of each log, its committed part darker, and the visible range. Nothing if all
@@ -22323,7 +23548,7 @@ ${[...lines, ...below].join("\n")}
 	init_types();
 	init_entries();
 	init_grid();
-	init_layout();
+	init_layout$1();
 	init_legend();
 	init_rows$1();
 	var MAX_COLUMN_WIDTH = 84;
@@ -23438,7 +24663,7 @@ ${[...lines, ...below].join("\n")}
 		return labels;
 	}
 	/** The height of a line of text, and the distance of two lanes that have room for three. */
-	var [LINE$2, THREE_LINES] = [15, 56];
+	var [LINE$3, THREE_LINES] = [15, 56];
 	/** The distance between the lines of one label. */
 	var LEADING$1 = 13;
 	/** Makes the box of one line high enough for `count` lines, around the same middle. */
@@ -23465,8 +24690,8 @@ ${[...lines, ...below].join("\n")}
 				const xAt = (y) => x1 + (x2 - x1) * clamp$1((y - y1) / (y2 - y1 || 1), 0, 1);
 				for (const y of layout.pitch < THREE_LINES ? [middle] : [
 					middle,
-					middle - LINE$2,
-					middle + LINE$2
+					middle - LINE$3,
+					middle + LINE$3
 				]) {
 					const [before, after] = [xAt(y - down * 12 / 2), xAt(y + down * 12 / 2)];
 					const beside = [textBox(before - width - 4, y, width), textBox(after + 4, y, width)];
@@ -25753,7 +26978,7 @@ ${[...lines, ...below].join("\n")}
 		} : data;
 	}
 	/** Precise enough to tell two pixels apart, and no more. */
-	function timeText$1(us) {
+	function timeText$2(us) {
 		if (us < 1e6) return `${Math.floor(us / 1e3)} ms`;
 		return `${(us / 1e6).toFixed(us < 1e8 ? 2 : us < 1e9 ? 1 : 0)} s`;
 	}
@@ -25768,7 +26993,7 @@ ${[...lines, ...below].join("\n")}
 			x: end - 2,
 			side: "end"
 		};
-		sheet.label([timeText$1(atUs)], [{
+		sheet.label([timeText$2(atUs)], [{
 			...spot,
 			within: [0, end]
 		}], notes ?? body, { look: "time" });
@@ -25975,7 +27200,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_appearance();
 	init_large_clusters();
-	init_layout();
+	init_layout$1();
 	init_format();
 	/** Sizes for diagrams that the page does not show at present. */
 	var DEFAULT_SIZES = {
@@ -27574,7 +28799,7 @@ ${[...lines, ...below].join("\n")}
 	/** Half the height of a name. */
 	var HALF$1 = 8;
 	/** The distance between a name and its curve. */
-	var GAP$4 = 7;
+	var GAP$5 = 7;
 	var DISTANCES = [
 		0,
 		12,
@@ -27617,7 +28842,7 @@ ${[...lines, ...below].join("\n")}
 		for (const share of SHARES) for (const anchor of ["start", "end"]) for (const distance of DISTANCES) {
 			const side = anchor === "start" ? 1 : -1;
 			const own = curve.xAt(share);
-			const x = curve.xAt(share + side * half) + side * (GAP$4 + distance);
+			const x = curve.xAt(share + side * half) + side * (GAP$5 + distance);
 			const y = area.y + area.height * (1 - share);
 			const box = {
 				x: side > 0 ? x : x - width,
@@ -27971,7 +29196,7 @@ ${[...lines, ...below].join("\n")}
 	init_geometry();
 	/** A panel needs at least this width. */
 	var PANEL = 250;
-	var [TOP, BOTTOM, LEFT, RIGHT, TITLE, BETWEEN] = [
+	var [TOP, BOTTOM, LEFT, RIGHT, TITLE$1, BETWEEN] = [
 		14,
 		30,
 		56,
@@ -27999,7 +29224,7 @@ ${[...lines, ...below].join("\n")}
 		const { form, panels } = data;
 		const columns = Math.max(1, Math.min(panels.length, Math.floor(width / PANEL)));
 		const rows = Math.ceil(panels.length / columns);
-		const title = panels.some((panel) => panel.title !== null) ? TITLE : 0;
+		const title = panels.some((panel) => panel.title !== null) ? TITLE$1 : 0;
 		const inner = form === "ranges" ? Math.max(...panels.map(rangesHeight)) : highest / (rows > 1 ? 1.5 : 1) - TOP - BOTTOM;
 		const height = TOP + title + inner + BOTTOM;
 		const extent = extentOf(data);
@@ -28151,7 +29376,7 @@ ${[...lines, ...below].join("\n")}
 		},
 		"bytes-per-commit": cost("bytes", "bytes per commit", "Bytes per committed entry"),
 		throughput: gain("per-second", "operations per second", "Successful operations per second", 1e3),
-		availability: gain("share", "availability", "Percentage of time with a leader", 1e4),
+		availability: gain("share", "uptime of the leader", "Percentage of time with a leader (requests can still fail)", 1e4),
 		"stale-reads": cost("count", "stale reads", "Stale reads per run"),
 		"lost-writes": cost("count", "lost writes", "Lost writes per run")
 	};
@@ -28257,13 +29482,13 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_geometry();
 	init_text_size();
-	var [TITLE_SIZE, LINE$1] = [15, 20];
+	var [TITLE_SIZE, LINE$2] = [15, 20];
 	/** The height depends only on the plan. A progress bar holds the chart's place, because its axes would jump with every result. */
 	function chartDiagram({ plan, cases, progress }, width, minHeight) {
 		const [form = "curves"] = formsOf(plan);
 		const { title } = chartCaption(plan, form, false);
 		const heading = wrapped(title, width, TITLE_SIZE + 2);
-		const top = (heading.length + 1) * LINE$1 + 4;
+		const top = (heading.length + 1) * LINE$2 + 4;
 		const plot = chart(chartData(plan, form, (index) => cases?.[index] ?? EMPTY$1, []), width, minHeight - top);
 		const { note } = chartCaption(plan, form, plot.isLog);
 		const height = Math.max(minHeight, top + plot.size.height);
@@ -28275,7 +29500,7 @@ ${[...lines, ...below].join("\n")}
 			height,
 			svg: b`<svg class="picture chart" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
         aria-label="${title}. ${medians ? `Medians: ${medians.join("; ")}.` : "The experiment is running."}">
-      ${heading.map((line, i) => b`<text class="panel-title" y=${16 + i * LINE$1} font-size=${TITLE_SIZE}>${line}</text>`)}${content}</svg>`
+      ${heading.map((line, i) => b`<text class="panel-title" y=${16 + i * LINE$2} font-size=${TITLE_SIZE}>${line}</text>`)}${content}</svg>`
 		};
 	}
 	// www/diagrams/style/chart.css?inline
@@ -28287,8 +29512,10 @@ ${[...lines, ...below].join("\n")}
 		draw: (_, width) => chartDiagram(results, width, 280)
 	});
 	// www/diagrams/appearance/all-layers.ts
+	init_drawing();
 	init_extra_layers();
 	EXTRA_LAYERS.value = extra_layers_exports;
+	REGIONS.value = drawing_exports;
 	// www/diagrams/appearance/stray-heartbeats.ts
 	init_operation();
 	/** Heartbeats stay if they are the subject, are held, or may confirm a read. */
@@ -28305,7 +29532,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_disk_box();
 	init_client();
-	init_layout$1();
+	init_layout$2();
 	init_server_labels();
 	init_geometry();
 	init_large_clusters();
@@ -28398,17 +29625,17 @@ ${[...lines, ...below].join("\n")}
 	/** A box for each run of marked entries in a row. */
 	function markedRuns(marked, { id, snapshot }, grid) {
 		const { height } = grid.cell;
-		const { y } = cellAt(grid.from, grid);
+		const { y } = cellAt$1(grid.from, grid);
 		const runs = [];
 		const has = (index) => isInView(index, grid) && isMarked(marked, id, Math.max(index, snapshot?.lastIndex ?? 0));
 		for (let index = grid.from; isInView(index, grid); index++) {
 			if (!has(index)) continue;
-			const { x } = cellAt(index, grid);
+			const { x } = cellAt$1(index, grid);
 			while (has(index + 1)) index += 1;
 			runs.push({
 				x,
 				y,
-				width: cellAt(index, grid).x + sizedFor(index, grid).cell.width - x,
+				width: cellAt$1(index, grid).x + sizedFor(index, grid).cell.width - x,
 				height
 			});
 		}
@@ -29447,7 +30674,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/features/figures/pictures/annotations.ts
 	init_large_clusters();
-	init_layout();
+	init_layout$1();
 	var NONE = {
 		annotations: void 0,
 		height: 0,
@@ -29627,8 +30854,9 @@ ${[...lines, ...below].join("\n")}
 	// www/features/figures/pictures/cluster.ts
 	init_scenario();
 	init_appearance();
-	init_layout$1();
+	init_layout$2();
 	init_large_clusters();
+	init_regions$1();
 	init_rounds();
 	init_operation();
 	init_topics();
@@ -29643,8 +30871,8 @@ ${[...lines, ...below].join("\n")}
 			label: "Cluster",
 			isCommon: true
 		},
-		styles: cluster_layers_default,
-		paint: paint$8,
+		styles: cluster_layers_default + regions_default,
+		paint: paint$9,
 		onStage({ viewModel, layers, panels }) {
 			const { ui, frame, scenario } = viewModel;
 			const past = pastOnStage(viewModel, layers)(frame);
@@ -29662,7 +30890,7 @@ ${[...lines, ...below].join("\n")}
 			});
 		}
 	};
-	function paint$8(session, scene, request) {
+	function paint$9(session, scene, request) {
 		const { layers, appearance, range } = request;
 		const scenario = session.scenario();
 		requireServers("cluster", scenario, { appearance });
@@ -29925,14 +31153,14 @@ ${[...lines, ...below].join("\n")}
 	var VALUE_LINE = 14;
 	var VALUES_WIDTH = 46;
 	var valueWidth = (text) => monospaceWidth(text, VALUE_SIZE);
-	var pairsOf = ({ state, up }) => up ? state.map(({ key, value }) => `${key}=${value}`) : [];
+	var pairsOf$1 = ({ state, up }) => up ? state.map(({ key, value }) => `${key}=${value}`) : [];
 	/** The values of a server, in at most two lines. */
 	var VALUES = {
 		heading: "stores",
 		width: () => VALUES_WIDTH,
 		lowestRow: ({ servers }) => servers.some(({ state }) => state.length > 1) ? 28 : 0,
 		draw(s, left, _width, { grid }) {
-			const pairs = pairsOf(s);
+			const pairs = pairsOf$1(s);
 			const lines = pairs.length > 2 ? [...pairs.slice(0, 1), "…"] : pairs;
 			return lines.map((line, i) => {
 				const at = {
@@ -29960,7 +31188,7 @@ ${[...lines, ...below].join("\n")}
 				width: width - ARROW_ROOM - 1,
 				height: row - 7
 			};
-			const lines = stateLines(pairsOf(s), box.width - 8);
+			const lines = stateLines(pairsOf$1(s), box.width - 8);
 			const middle = {
 				x: box.x + box.width / 2,
 				y: box.y + box.height / 2
@@ -29995,7 +31223,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** It starts beside the columns if its entry is not among them. */
 	function appliedArrow(s, end, { grid }) {
-		const bottom = cellAt(1, grid).y + grid.cell.height;
+		const bottom = cellAt$1(1, grid).y + grid.cell.height;
 		const y = round$1(bottom + 6);
 		const start = isInView(s.lastApplied, grid) ? `M${round$1(columnCentre(s.lastApplied, grid))} ${round$1(bottom)}V${y}` : `M${round$1(s.lastApplied < grid.from ? grid.left - 8 : end - ARROW_ROOM)} ${y}`;
 		return b`<path class="applies" d="${start}H${round$1(end - 1)}m-5 -3.5l5 3.5l-5 3.5" />`;
@@ -30003,7 +31231,7 @@ ${[...lines, ...below].join("\n")}
 	/** The state machines for a screen reader. */
 	function spokenStates({ servers }, ui) {
 		return servers.filter(({ up }) => up).map((s) => {
-			const pairs = pairsOf(s);
+			const pairs = pairsOf$1(s);
 			const values = [...pairs.slice(0, 12), ...pairs.length > 12 ? ["…"] : []].join(", ");
 			return labelOf$1(ui, "# has applied # of # entries: #", nameOf$1(ui, s.id), s.lastApplied, s.lastIndex, values || labelOf$1(ui, "no value"));
 		});
@@ -30030,7 +31258,7 @@ ${[...lines, ...below].join("\n")}
 			}, ANSWER_SIZE, "soft"));
 			if (!isInView(latest.index, grid)) return refusals;
 			const { width, height } = sizedFor(latest.index, grid).cell;
-			const tops = pair.map((row) => row.y + cellAt(latest.index, grid).y - MARGIN$2).sort((a, b) => a - b);
+			const tops = pair.map((row) => row.y + cellAt$1(latest.index, grid).y - MARGIN$2).sort((a, b) => a - b);
 			const [upper = 0, lower = 0] = tops;
 			const outer = {
 				width: round$1(width + 2 * MARGIN$2),
@@ -30088,7 +31316,7 @@ ${[...lines, ...below].join("\n")}
 				x: 0,
 				y: shelfTop(isDisk, whole.grid)
 			})}>${content}</g>`;
-			const entries = repeat(server.log.filter(({ index }) => isInView(index, grid)), ({ index }) => index, (cell) => onShelf(isOnDisk(cell.index, server), b`<g transform=${translate(cellAt(cell.index, grid))}>${entry$1(cell, server, view)}</g>`));
+			const entries = repeat(server.log.filter(({ index }) => isInView(index, grid)), ({ index }) => index, (cell) => onShelf(isOnDisk(cell.index, server), b`<g transform=${translate(cellAt$1(cell.index, grid))}>${entry$1(cell, server, view)}</g>`));
 			return [
 				onShelf(true, ENTRIES.draw({
 					...server,
@@ -30128,7 +31356,7 @@ ${[...lines, ...below].join("\n")}
 	init_appearance();
 	init_cell_text();
 	init_grid();
-	init_layout();
+	init_layout$1();
 	init_rows$1();
 	var MOST_LINES$1 = 3;
 	/** The fewest lines with which the scenario's operations fit side by side in this room. `frames` tell how long the logs get. */
@@ -30196,7 +31424,7 @@ ${[...lines, ...below].join("\n")}
 			return;
 		}
 		if (checks.findLast((check) => isSameSearch(check, search))?.isMatch !== false) return;
-		const request = requestOf(seq, session);
+		const request = requestOf$1(seq, session);
 		if (request?.type === "AppendEntries") checks.push({
 			...search,
 			index: request.prevLogIndex,
@@ -30205,7 +31433,7 @@ ${[...lines, ...below].join("\n")}
 		});
 	}
 	/** The message that the event `replySeq` answers. */
-	function requestOf(replySeq, session) {
+	function requestOf$1(replySeq, session) {
 		let seq = session.messages(replySeq, 1)[0]?.answers ?? null;
 		while (seq !== null) {
 			const [traced] = session.events(seq, 1);
@@ -30224,7 +31452,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/features/figures/pictures/logs-changes.ts
 	init_compare();
-	init_layout();
+	init_layout$1();
 	function changesOfStills(scene, request) {
 		const { stills = [], stillBefore, appearance } = request;
 		const changes = /* @__PURE__ */ new Map();
@@ -30360,11 +31588,11 @@ ${[...lines, ...below].join("\n")}
 		styles: logs_layers_default,
 		paint: (session, scene, request) => painting({}, session, scene, request),
 		onStage(request) {
-			if (request.isLesson) return onStage$5({
+			if (request.isLesson) return onStage$6({
 				isPlain: request.hasCluster,
 				isGuided: true
 			}, request);
-			return onStage$5({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS$1 }, request);
+			return onStage$6({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS$1 }, request);
 		}
 	};
 	var terms = {
@@ -30378,7 +31606,7 @@ ${[...lines, ...below].join("\n")}
 		button: { label: "Logs as terms" },
 		styles: "",
 		paint: (session, scene, request) => painting({ hasOnlyTerms: true }, session, scene, request),
-		onStage: (request) => onStage$5({ hasOnlyTerms: true }, request)
+		onStage: (request) => onStage$6({ hasOnlyTerms: true }, request)
 	};
 	/** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
 	var ZOOM = {
@@ -30429,7 +31657,7 @@ ${[...lines, ...below].join("\n")}
 			layers: [...marks]
 		};
 	}
-	function onStage$5(base, request) {
+	function onStage$6(base, request) {
 		const { frame, ui } = request.viewModel;
 		const lost = lostOnStage(request.viewModel, "")(frame);
 		const chosen = chosenLook(base, request);
@@ -30637,7 +31865,7 @@ ${[...lines, ...below].join("\n")}
 	/** In a narrower picture, each label stands above its line. */
 	var LABELS_BESIDE_FROM = 480;
 	/** The room for the bar before a line, and the gap between two lines. */
-	var [INDENT$1, GAP$3] = [12, 8];
+	var [INDENT$1, GAP$4] = [12, 8];
 	/** A steady line has room for two rows of the usual size. A longer text gets smaller type, and at last three rows. */
 	var STEADY = {
 		height: 38,
@@ -30667,10 +31895,10 @@ ${[...lines, ...below].join("\n")}
 		}
 		if (rule) {
 			const rows = wrapped(rule, width - 2 * INDENT$1, SIZES.text);
-			const top = y === 0 ? 0 : Math.round(y) + GAP$3;
-			const height = Math.ceil(rows.length * SIZES.text * LEADING) + 2 * GAP$3;
+			const top = y === 0 ? 0 : Math.round(y) + GAP$4;
+			const height = Math.ceil(rows.length * SIZES.text * LEADING) + 2 * GAP$4;
 			drawn.push(b`<rect class="finding-rule-box" y=${top} width=${width} height=${height} rx="8" />`);
-			y = top + GAP$3;
+			y = top + GAP$4;
 			addRows(rows, "finding-rule", INDENT$1, SIZES.text);
 			y = top + height;
 		}
@@ -30678,7 +31906,7 @@ ${[...lines, ...below].join("\n")}
 		const isBeside = width >= LABELS_BESIDE_FROM && labelWidth < width / 3;
 		const x = INDENT$1 + (isBeside ? Math.ceil(labelWidth) + INDENT$1 : 0);
 		for (const line of lines) {
-			const top = y === 0 ? 0 : Math.round(y) + GAP$3;
+			const top = y === 0 ? 0 : Math.round(y) + GAP$4;
 			y = top + (isBeside ? SIZES.text - SIZES.label : 0);
 			addRows([fitted([line.label], width - INDENT$1, SIZES.label)], "finding-aside", INDENT$1, SIZES.label);
 			if (isBeside) y = top;
@@ -30690,7 +31918,7 @@ ${[...lines, ...below].join("\n")}
 			if (isSteady) y = steadyEnd;
 			drawn.push(b`<rect class="finding-bar tone-${line.tone}" y=${top} width="3" height=${Math.round(y - top)} rx="1.5" />`);
 		}
-		if (comment) y += GAP$3;
+		if (comment) y += GAP$4;
 		addRows(wrapped(comment, width, SIZES.text), "finding-comment", 0, SIZES.text);
 		const height = Math.ceil(y);
 		const spoken = [
@@ -31382,7 +32610,7 @@ ${[...lines, ...below].join("\n")}
 			needsRaft: true
 		},
 		styles: findings_default,
-		paint: paint$7,
+		paint: paint$8,
 		onStage({ viewModel: { ui, query } }) {
 			const lines = linesOf$1(query((session) => ui.motion ? session.analysisWhilePlaying() : session.analysis()), ui);
 			return fittedArea("Analysis", ui, (width) => analysisDiagram(lines, {
@@ -31392,7 +32620,7 @@ ${[...lines, ...below].join("\n")}
 		}
 	};
 	var knownLines = memo();
-	function paint$7(session, scene, request) {
+	function paint$8(session, scene, request) {
 		const scenario = session.scenario();
 		requireRaft("analysis", scenario);
 		if (scenario.program !== null) throw new FieldError(FIELDS.common.pictures, "“analysis” needs the built-in Raft.");
@@ -31822,7 +33050,7 @@ ${[...lines, ...below].join("\n")}
 	init_geometry();
 	init_text_size();
 	init_ways_to_read();
-	var [LARGE, SMALL, LINE] = [
+	var [LARGE$1, SMALL$1, LINE$1] = [
 		15,
 		12.5,
 		17
@@ -31836,7 +33064,7 @@ ${[...lines, ...below].join("\n")}
 	function compareDiagram(reads, ui, width) {
 		const { client, server, key } = reads.question;
 		const title = labelOf$1(ui, "# asks # for #", nameOf$1(ui, client), nameOf$1(ui, server), key);
-		const heading = wrapped(title, width, LARGE + 2);
+		const heading = wrapped(title, width, LARGE$1 + 2);
 		const rows = reads.rows.map((row) => ({
 			row,
 			...textsOf(row, reads, ui)
@@ -31849,15 +33077,15 @@ ${[...lines, ...below].join("\n")}
 			labelOf$1(ui, "others"),
 			nameOf$1(ui, server),
 			nameOf$1(ui, client)
-		].map((name) => fitted([name], 130, SMALL));
-		const left = (isWide ? MODE : 0) + Math.max(...lanes.map((name) => textWidth(name, SMALL))) + 8;
+		].map((name) => fitted([name], 130, SMALL$1));
+		const left = (isWide ? MODE : 0) + Math.max(...lanes.map((name) => textWidth(name, SMALL$1))) + 8;
 		const lengthUs = axisUs(reads.rows.map(({ read }) => read));
 		let height = heading.length * 20 + 12;
 		const drawn = rows.map(({ row, name, how, verdict, answer, reason }) => {
 			const top = height;
-			const details = wrapped(isWide ? reason : reason || how, isWide ? answerWidth : width, SMALL);
+			const details = wrapped(isWide ? reason : reason || how, isWide ? answerWidth : width, SMALL$1);
 			const baseline = top + padding + (isWide && details.length < 2 ? 24 : 14);
-			const textBottom = baseline + details.length * LINE + 8;
+			const textBottom = baseline + details.length * LINE$1 + 8;
 			const box = {
 				x: left,
 				y: isWide ? top + padding : textBottom,
@@ -31865,16 +33093,16 @@ ${[...lines, ...below].join("\n")}
 				height: COURSE_HEIGHT
 			};
 			height = Math.max(textBottom, box.y + COURSE_HEIGHT + padding);
-			const size = isWide ? LARGE : Math.min(LARGE, Math.floor(width / textWidth(`${name} ${answer}`, 1, true)));
+			const size = isWide ? LARGE$1 : Math.min(LARGE$1, Math.floor(width / textWidth(`${name} ${answer}`, 1, true)));
 			return b`<g class="compared ${verdict}"><path class="rule" d="M0 ${top}H${width}" />
-      ${text$1("strong", 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text$1("detail", 0, top + padding + 42, SMALL, fitted([how], MODE, SMALL)) : A$1}
+      ${text$1("strong", 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text$1("detail", 0, top + padding + 42, SMALL$1, fitted([how], MODE, SMALL$1)) : A$1}
       ${text$1("strong result at-end", right, baseline, size, answer)}
-      ${details.map((line, i) => text$1(isWide ? "detail at-end" : "detail", isWide ? right : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
+      ${details.map((line, i) => text$1(isWide ? "detail at-end" : "detail", isWide ? right : 0, baseline + (i + 1) * LINE$1 + 1, SMALL$1, line))}
       ${lanes.map((lane, i) => b`<g data-name=${editableName(ui, [
 				void 0,
 				server,
 				client
-			][i])}>${text$1("detail at-end", left - 6, box.y + (i + .5) * COURSE_HEIGHT / 3 + 4, SMALL, lane)}</g>`)}
+			][i])}>${text$1("detail at-end", left - 6, box.y + (i + .5) * COURSE_HEIGHT / 3 + 4, SMALL$1, lane)}</g>`)}
       ${courseInBox(row.read, reads.question, lengthUs, box)}</g>`;
 		});
 		const spoken = rows.map(({ name, answer, reason, verdict }) => `${name}: ${[
@@ -31885,7 +33113,7 @@ ${[...lines, ...below].join("\n")}
 		return {
 			height,
 			svg: b`<svg class="picture compare" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label="${title}. ${spoken.join(" ")}">
-      ${heading.map((line, i) => text$1("strong", 0, 18 + i * 20, LARGE, line))}${drawn}</svg>`
+      ${heading.map((line, i) => text$1("strong", 0, 18 + i * 20, LARGE$1, line))}${drawn}</svg>`
 		};
 	}
 	var MARKS = {
@@ -31910,6 +33138,7 @@ ${[...lines, ...below].join("\n")}
 	init_t();
 	init_quorum();
 	init_commands();
+	init_regions$2();
 	var MOST_CLIENTS = 9;
 	var exists = ({ clients }, client) => clients.some(({ id }) => id === client);
 	/** A new client joins the run, and the picture, only when a row is played. Until then its name would mean nothing to the reader. */
@@ -31935,7 +33164,7 @@ ${[...lines, ...below].join("\n")}
 	* The question to ask at this moment: what the reader wishes, as far as that is possible. Otherwise a client asks on its own side of the
 	* network, and it asks the leader of the oldest term, whose answers differ most.
 	*/
-	function questionAt(frame, wish) {
+	function questionAt$1(frame, wish) {
 		const running = frame.servers.filter(({ up }) => up);
 		const leaders = running.filter(({ role }) => role === "leader").sort((a, b) => a.term - b.term);
 		const server = (frame.servers.find(({ id }) => id === wish.server) ?? leaders[0] ?? running[0])?.id ?? "S1";
@@ -31948,8 +33177,10 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	/** The time in which a leader sends a heartbeat and gets the replies, rounded up to milliseconds. */
-	function roundUs({ settings }) {
-		const us = settingValue(settings, "heartbeat") + 2 * settingValue(settings, "latency").maxUs;
+	function roundUs({ settings, regions }) {
+		const latencies = [settingValue(settings, "latency")];
+		if (regions) latencies.push(...exceptions(settings, "latency").map(({ value }) => value));
+		const us = settingValue(settings, "heartbeat") + 2 * Math.max(...latencies.map(({ maxUs }) => maxUs));
 		return Math.ceil(us / 1e3) * 1e3;
 	}
 	/** The commands that ask a question in one way. */
@@ -31977,10 +33208,7 @@ ${[...lines, ...below].join("\n")}
 	function clientSetup(frame, { client, server }) {
 		if (exists(frame, client)) return [];
 		const { groups, clients } = frame;
-		const add = {
-			type: "clients",
-			count: clients.length + 1
-		};
+		const add = grow("clients", clients.length + 1, frame, server);
 		if (!groups?.some((group) => group.includes(server))) return [add];
 		return [add, partition(...groups.map((group) => group.includes(server) ? [...group, client] : group))];
 	}
@@ -31992,7 +33220,7 @@ ${[...lines, ...below].join("\n")}
 	/** The five answers to a question at the playhead. The session does not change. */
 	function askFiveWays(session, wish) {
 		const frame = stateWithMessages(session);
-		const question = questionAt(frame, wish);
+		const question = questionAt$1(frame, wish);
 		const asked = {
 			atUs: frame.atUs,
 			seq: frame.seq,
@@ -32090,11 +33318,11 @@ ${[...lines, ...below].join("\n")}
 			replacesOthers: true
 		},
 		styles: compare_default$1,
-		paint: paint$6,
-		onStage: onStage$4
+		paint: paint$7,
+		onStage: onStage$5
 	};
 	/** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
-	function* paint$6(session, scene, { range }) {
+	function* paint$7(session, scene, { range }) {
 		const { mode, modes, lang } = scene;
 		const ask = () => askFiveWays(session, "read" in mode ? mode.read : {});
 		const playheadUs = session.atUs();
@@ -32117,7 +33345,7 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}
-	function onStage$4({ viewModel: { query, ui }, isPlaying }) {
+	function onStage$5({ viewModel: { query, ui }, isPlaying }) {
 		const compared = query((session) => shownReads(session, isPlaying));
 		if (compared.rows.length === 0) return T`<p class="soft">There are no reads to compare.</p>`;
 		return fittedArea(t$3("Read modes"), ui, (width) => compareDiagram(compared, ui, width));
@@ -34354,12 +35582,12 @@ ${[...lines, ...below].join("\n")}
 			needsRaft: true
 		},
 		styles: flow_default$1,
-		paint: paint$5,
-		onStage: onStage$3
+		paint: paint$6,
+		onStage: onStage$4
 	};
 	/** A longer picture would be several screens high. */
 	var MOST_LINES = 140;
-	function* paint$5(session, scene, request) {
+	function* paint$6(session, scene, request) {
 		const { range, stills = [], stillBefore } = request;
 		const scenario = session.scenario();
 		requireFlow("flow", scenario, request);
@@ -34451,7 +35679,7 @@ ${[...lines, ...below].join("\n")}
 		if (line.type !== "band" || line.events[0]?.type !== "SettingChanged") return false;
 		return timedSettings(scenario).filter(({ atUs }) => atUs === line.atUs).every(({ setting }) => setting.name === "rule" && setting.value === "off");
 	}
-	function onStage$3({ viewModel }) {
+	function onStage$4({ viewModel }) {
 		const { frame, scenario, ui } = viewModel;
 		if (scenario.protocol !== "raft") return T`<p class="soft">${needsRaftText("flow")}</p>`;
 		const { rows } = viewModel.query((session) => wholeFlow(session, viewModel));
@@ -34869,7 +36097,7 @@ ${[...lines, ...below].join("\n")}
 		const [move, last] = [readMove(words), steps.at(-1)];
 		if (!move || !last) return null;
 		if (!MOVES[move[0]].preparation && steps.length > (clientOf$2(move) ? 2 : 1)) return null;
-		const lines = [lineOf$2(move), `try ${lineOf$2(move)}`];
+		const lines = [lineOf$3(move), `try ${lineOf$3(move)}`];
 		try {
 			return lines.includes(last.text) || lines.some((line) => canonical(line) === canonical(last.text)) ? move : null;
 		} catch (thrown) {
@@ -34898,7 +36126,7 @@ ${[...lines, ...below].join("\n")}
 	function commandsFor(move) {
 		if (!(move[0] in TIMED_MOVES)) return null;
 		try {
-			return parseCommands(LARGEST_CLUSTER, lineOf$2(move));
+			return parseCommands(LARGEST_CLUSTER, lineOf$3(move));
 		} catch (thrown) {
 			if (isRefusal$1(thrown)) return null;
 			throw thrown;
@@ -35061,7 +36289,7 @@ ${[...lines, ...below].join("\n")}
 			default: return false;
 		}
 	}
-	var sidesOf$1 = (groups) => groups.map((group) => group.filter((id) => isServer(id) || id === "leader")).filter((side) => side.length > 0);
+	var sidesOf$1 = (groups) => groups.map((group) => group.filter((id) => isServer$1(id) || id === "leader")).filter((side) => side.length > 0);
 	var sidesKey = (groups) => sidesOf$1(groups).map((side) => side.sort().join()).sort().join("|");
 	var PROCEDURE_VERBS = {
 		join: "add",
@@ -35129,8 +36357,10 @@ ${[...lines, ...below].join("\n")}
 		}));
 	}
 	/** Of several servers, only the leader has its role. It comes last, so that its comma ends no item of the list. */
-	function targets(servers, { leader, withRole }) {
+	function targets(servers, { leader, withRole, regionOf }) {
 		if (servers.length === 1) return listed(servers.map(withRole));
+		const region = regionOf?.(servers.filter(isServer$1));
+		if (region) return named$2(region);
 		const others = servers.filter((id) => id !== leader).map(named$2);
 		if (leader === null || others.length === servers.length) return listed(others);
 		return phrase$1("# and #", others.length > 4 ? listed(others, 4) : joined("#, #", others), withRole(leader));
@@ -35141,7 +36371,9 @@ ${[...lines, ...below].join("\n")}
 		const sides = sidesOf$1(groups);
 		const [smaller = [], larger = []] = sides.toSorted((a, b) => a.length - b.length);
 		if (!situation.groups?.length && sides.length === 2 && smaller.length + larger.length >= situation.servers) return say("splitOff", targets(smaller, situation));
-		const before = situation.groups?.length ? situation.groups : sides.length === 1 && groups.filter((group) => group.some(isServer));
+		const before = situation.groups?.length ? situation.groups : sides.length === 1 && groups.filter((group) => group.some(isServer$1));
+		const [region] = sides.length === 2 && !situation.groups?.length ? sides.flatMap((side) => situation.regionOf?.(side) ?? []) : [];
+		if (region) return say("splitOff", named$2(region));
 		const change = before && changePart(before, groups, situation);
 		if (change) return change;
 		return say("split", joined("# | #", (sides.length < 2 || sidesKey(groups) === sidesKey(situation.groups ?? []) ? groups : sides).map((side) => listed(side.map(named$2)))));
@@ -35172,13 +36404,13 @@ ${[...lines, ...below].join("\n")}
 	}
 	var isDefault = ({ name, value }) => isSameValue(value, DEFAULTS[name]);
 	/** The words of a setting as the trace has them. */
-	var lineOf$1 = (setting) => commandText$1({
+	var lineOf$2 = (setting) => commandText$1({
 		type: "set",
 		setting
 	}).replace("set ", "");
 	/** One control can set many servers or links. `null` unless all get the same value. */
 	function settingsPart(settings) {
-		const [change, other] = settingChanges(settings.map(lineOf$1));
+		const [change, other] = settingChanges(settings.map(lineOf$2));
 		if (!change || other) return null;
 		const { name, scopes, value } = change;
 		if (settings.every(slowsDisk)) return ["make # slow", disksOf(scopes)];
@@ -35190,6 +36422,7 @@ ${[...lines, ...below].join("\n")}
 	init_message_rows();
 	init_excerpt();
 	init_engine();
+	init_format();
 	init_run_moves();
 	/** The session must be simulated until just before the move. Its playhead stays, and may be anywhere. */
 	function nameOfMove(move, session) {
@@ -35206,12 +36439,14 @@ ${[...lines, ...below].join("\n")}
 			return span?.up && span.role === "follower" && leader ? phrase$1("a follower, #", named$2(id)) : named$2(id);
 		}
 		const message = (id) => messageAt(session, beforeUs, id);
+		const regionOf = (servers) => session.scenario().regions.find(({ members }) => String(members.filter(isServer$1).sort()) === String(servers.toSorted()))?.name;
 		return headingOf(move, {
 			servers: spans.size,
 			leader,
 			groups: wall?.groups ?? [],
 			withRole,
-			message
+			message,
+			regionOf
 		});
 	}
 	/** A move that the visitor has not seen names no roles, which would give the elections away. */
@@ -35931,8 +37166,8 @@ ${[...lines, ...below].join("\n")}
 		} },
 		button: null,
 		styles: flow_default$1 + moves_default$1,
-		paint: paint$4,
-		onStage: onStage$2
+		paint: paint$5,
+		onStage: onStage$3
 	};
 	/** In a `replay` or a lesson, the list shares a laptop's window with the cluster and its controls. */
 	var COMPACT_HEIGHT = 245;
@@ -35944,7 +37179,7 @@ ${[...lines, ...below].join("\n")}
 	var MOST_HEIGHT = 5e3;
 	/** An outcome can have a line more on its way than at its end. */
 	var SPARE_HEIGHT = 17;
-	function* paint$4(session, scene, request) {
+	function* paint$5(session, scene, request) {
 		const { range, layers, stills = [] } = request;
 		const scenario = session.scenario();
 		requireFlow("moves", scenario, request);
@@ -36011,7 +37246,7 @@ ${[...lines, ...below].join("\n")}
 			lines: groups[i] ?? []
 		}));
 	}
-	function onStage$2({ viewModel, layers }) {
+	function onStage$3({ viewModel, layers }) {
 		const { frame, scenario, ui } = viewModel;
 		if (scenario.protocol !== "raft") return T`<p class="soft">${needsRaftText("moves")}</p>`;
 		const reader = viewModel.query((session) => wholeFlow(session, viewModel, movesOf(scenario).moves));
@@ -36021,6 +37256,945 @@ ${[...lines, ...below].join("\n")}
 			const view = viewOf(reader, ui, width, frame);
 			return movesDiagram(excerptOf(contentsOf(moves, lines, view), moves.length - 1, view.layout, COMPACT_HEIGHT), view, null);
 		});
+	}
+	// www/features/placement/diagram.css?inline
+	var diagram_default = ".placement-picture .strong {\n  font-weight: 600;\n}\n\n.placement-picture .detail {\n  fill: var(--ink-soft);\n}\n\n.placement-picture .warn {\n  fill: var(--warn);\n}\n\n.placement-picture .rule {\n  stroke: var(--line);\n}\n\n.placement-picture .bar {\n  fill: var(--ink-faint);\n}\n";
+	// www/features/placement/diagram.ts
+	init_lit_html();
+	init_geometry();
+	init_text_size();
+	var [LARGE, USUAL, SMALL] = [
+		15,
+		13,
+		11
+	];
+	var [LINE, GAP$3] = [15, 8];
+	function lines$2(text, look, x, top, width, size) {
+		const all = text ? wrapped(text, width, look.includes("strong") ? size + 1.5 : size) : [];
+		const pitch = Math.max(LINE, size + 4);
+		return {
+			height: all.length * pitch,
+			svg: all.map((line, i) => b`<text class=${look} x=${round$1(x)} y=${round$1(top + (i + .8) * pitch)} font-size=${size}>${line}</text>`)
+		};
+	}
+	function cellAt({ text, note, share, isWarning }, look, x, top, width, size) {
+		const value = lines$2(text, isWarning ? "warn" : look, x, top, width, size);
+		const below = lines$2(note?.text ?? "", note?.isWarning ? "warn" : "detail", x, top + value.height, width, SMALL);
+		const bar = share === void 0 ? A$1 : b`<rect class="bar" x=${round$1(x)} y=${round$1(top + value.height + 3)} width=${round$1(Math.max(2, share * Math.min(width, 90)))} height="5" rx="2" />`;
+		return {
+			height: value.height + Math.max(below.height, share === void 0 ? 0 : 9),
+			svg: [
+				value.svg,
+				below.svg,
+				bar
+			]
+		};
+	}
+	function tableAt({ heading, columns, rows }, top, width) {
+		const headWidths = rows.flatMap(([head]) => [textWidth(head?.text ?? "", USUAL, true), textWidth(head?.note?.text ?? "", SMALL)]);
+		const headWidth = Math.min(Math.max(...headWidths) + 2 * GAP$3, Math.max(.25 * width, width - 78 * columns.length));
+		const pitch = (width - headWidth) / columns.length;
+		const size = pitch < 60 ? SMALL : USUAL;
+		const title = lines$2(heading, "strong", 0, top, width, LARGE);
+		const parts = [title.svg];
+		let y = top + title.height + 4;
+		for (const [n, row] of [[{ text: "" }, ...columns.map((text) => ({ text }))], ...rows].entries()) {
+			const cells = row.map((cell, i) => i === 0 ? cellAt(cell, "strong", 0, y + 4, headWidth - GAP$3, size) : cellAt(cell, n === 0 ? "detail" : "", headWidth + (i - 1) * pitch, y + 4, pitch - GAP$3 / 2, n === 0 ? SMALL : size));
+			if (n > 0) parts.push(b`<path class="rule" d="M0 ${round$1(y)}H${width}" />`);
+			parts.push(cells.map((cell) => cell.svg));
+			y += Math.max(...cells.map(({ height }) => height)) + GAP$3;
+		}
+		return {
+			height: y - top,
+			svg: parts
+		};
+	}
+	var spokenRow = (row, columns) => row.map(({ text, note }, i) => [
+		columns[i - 1],
+		text,
+		note?.text
+	].filter(Boolean).join(" ")).join(", ");
+	function placementDiagram(tables, remark, width) {
+		const parts = [];
+		let height = 0;
+		for (const table of tables) {
+			const drawn = tableAt(table, height, width);
+			parts.push(drawn.svg);
+			height += drawn.height + 2 * GAP$3;
+		}
+		const below = lines$2(remark, "detail", 0, height - GAP$3, width, SMALL);
+		height += below.height - GAP$3;
+		const spoken = tables.flatMap(({ heading, columns, rows }) => [heading, ...rows.map((row) => spokenRow(row, columns))]);
+		return {
+			height,
+			svg: b`<svg class="picture placement-picture" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label=${[...spoken, remark].join(". ")}>${parts}${below.svg}</svg>`
+		};
+	}
+	/** Keeps the page responsive during long work: the returned function pauses after each time slice. */
+	function timeSlices() {
+		let sliceStart = performance.now();
+		return async () => {
+			if (performance.now() - sliceStart < 12) return;
+			await new Promise((resolve) => setTimeout(resolve));
+			sliceStart = performance.now();
+		};
+	}
+	// www/features/regions/layout-text.ts
+	var pairsOf = (all) => all.flatMap((one, i) => all.slice(i + 1).map((other) => [one, other]));
+	// www/features/regions/new-cluster.ts
+	init_t();
+	var TITLE = translatable("A cluster across regions");
+	// www/features/placement/idle-cluster.ts
+	init_engine$1();
+	init_settings$1();
+	init_format();
+	init_quorum();
+	/** A copy chooses these itself. */
+	var OWN_SETTINGS = [
+		"client-retry",
+		"client-timeout",
+		"client-window",
+		"contact",
+		"no-op",
+		"reads"
+	];
+	var lineOf$1 = ({ atStart: _, ...setting }) => commandText$1({
+		type: "set",
+		setting
+	});
+	/** The voters are numbered first, as the header requires. Servers that are not members are left out. */
+	function idleClusterOf(frame, regions) {
+		const { voters, learners } = currentConfiguration(frame);
+		const ids = new Map([...voters, ...learners].map((id, i) => [id, `S${i + 1}`]));
+		const hasClients = regions.some(({ members }) => !members.every(isServer$1));
+		const places = [];
+		let clients = 0;
+		for (const { name, members } of regions) {
+			const own = (all) => all.flatMap((id) => members.includes(id) ? ids.get(id) ?? [] : []);
+			const original = members.find((id) => !isServer$1(id));
+			const client = original || !hasClients ? `C${++clients}` : void 0;
+			if (original && client) ids.set(original, client);
+			const servers = own([...voters, ...learners]);
+			if (client || servers.length > 0) places.push({
+				name,
+				servers,
+				voters: own(voters),
+				client
+			});
+		}
+		const system = systemLike(frame.settings);
+		const ofSystem = systemPresets().find(({ name }) => name === system)?.settings ?? [];
+		const isChosen = (setting) => !isWriteSetting(setting) || ofSystem.some(isWriteSetting);
+		const settings = frame.settings.filter((one) => isChosen(one) && !OWN_SETTINGS.includes(one.name)).flatMap((one) => renumbered(one, ids));
+		const serverIds = [...voters, ...learners].map((id) => ids.get(id) ?? id);
+		return {
+			header: [
+				`servers ${serverIds.length}`,
+				`voters ${voters.length}`,
+				`clients ${clients}`,
+				...places.map(({ name, servers, client }) => [
+					"region",
+					name,
+					...servers,
+					client ?? ""
+				].join(" ").trim()),
+				...settingLines(settings, places),
+				"set client-retry never",
+				"set client-timeout 1h"
+			],
+			places,
+			voters: serverIds.slice(0, voters.length),
+			learners: serverIds.slice(voters.length),
+			settings,
+			system,
+			heartbeatUs: settingValue(settings, "heartbeat"),
+			timeout: leaderWait(settings),
+			roundUs: 2 * longestUs(settings, "latency") + 2 * (longestUs(settings, "write") + longestUs(settings, "fsync"))
+		};
+	}
+	/** Nothing for a setting whose server or client the copy lacks. */
+	function renumbered(setting, ids) {
+		const { scope, name } = setting;
+		if (!scope || name === "rule") return [setting];
+		if (isLink$1(scope)) {
+			const [from, to] = [ids.get(scope.from), ids.get(scope.to)];
+			return from && to ? [{
+				...setting,
+				scope: {
+					from,
+					to
+				}
+			}] : [];
+		}
+		const id = ids.get(String(scope));
+		return id ? [{
+			...setting,
+			scope: id
+		}] : [];
+	}
+	function longestUs(settings, name) {
+		const scoped = settings.filter((one) => one.name === name).map(({ value }) => value.maxUs);
+		return Math.max(settingValue(settings, name).maxUs, ...scoped);
+	}
+	/** A frame lists the latency of each link. One line stands for all links between two regions, followed by those that differ. */
+	function settingLines(settings, places) {
+		const lines = settings.filter(({ scope }) => !scope).map(lineOf$1);
+		const covered = /* @__PURE__ */ new Set();
+		const membersOf = ({ servers, client }) => client ? [...servers, client] : servers;
+		for (const [one, other] of pairsOf(places)) {
+			const links = membersOf(one).flatMap((a) => membersOf(other).map((b) => [a, b])).filter((ends) => ends.some(isServer$1)).flatMap(([a, b]) => [{
+				from: a,
+				to: b
+			}, {
+				from: b,
+				to: a
+			}]);
+			if (!links[0]) continue;
+			const value = settingValue(settings, "latency", links[0]);
+			lines.push(lineOf$1({
+				name: "latency",
+				scope: { regions: [one.name, other.name] },
+				value
+			}));
+			for (const link of links) {
+				const own = settingValue(settings, "latency", link);
+				const isNewClient = [link.from, link.to].some((id) => !isServer$1(id) && !isMentioned(id, settings));
+				if (!isSameValue(own, value) && !isNewClient) lines.push(lineOf$1({
+					name: "latency",
+					scope: link,
+					value: own
+				}));
+				covered.add(`${link.from} ${link.to}`);
+			}
+		}
+		const isCovered = ({ name, scope }) => name === "latency" && isLink$1(scope) && covered.has(`${scope.from} ${scope.to}`);
+		return [...lines, ...settings.filter((one) => one.scope && !isCovered(one)).map(lineOf$1)];
+	}
+	var isMentioned = (id, settings) => settings.some(({ scope }) => isLink$1(scope) && scope.from === id);
+	/** The start of a scenario in which `leader` is elected and commits x=1, and the time from which the cluster is idle. */
+	function startOf(cluster, leader, header, title = TITLE) {
+		const { learners, roundUs, heartbeatUs } = cluster;
+		const stepUs = 1e5 * Math.ceil(3 * roundUs / 1e5);
+		const lines = [
+			"raft 1",
+			`title ${title}`,
+			...cluster.header,
+			...header,
+			`@0ms timeout ${leader}`,
+			`@${stepUs}us C1 put x=1 via ${leader}`
+		];
+		for (const [i, learner] of learners.entries()) lines.push(`@${(i + 2) * stepUs}us learner ${learner}`);
+		return {
+			lines,
+			readyUs: (learners.length + 2) * stepUs + 2 * heartbeatUs
+		};
+	}
+	// www/features/reads/rehearsal.ts
+	init_settings$1();
+	var LOOKS_PER_ELECTION = 10;
+	/** Takes a session from the moment of the table to that of a column, by the moves that were rehearsed for it. */
+	function goToColumn(session, column) {
+		if (column.moves.length === 0) return;
+		for (const { atUs, commands } of column.moves) {
+			session.seek(atUs);
+			session.branchWith(commands);
+		}
+		if (session.atUs() < column.atUs) session.seek(column.atUs);
+	}
+	var Rehearsal = class {
+		copy;
+		moves;
+		/** The caller frees `copy`. */
+		constructor(session, earlierMoves = []) {
+			this.copy = session.copy();
+			this.moves = [...earlierMoves];
+			if (this.copy.atUs() < session.atUs()) this.copy.seek(session.atUs());
+		}
+		get frame() {
+			return clusterState(this.copy);
+		}
+		give(commands) {
+			if (commands.length === 0) return;
+			this.moves.push({
+				atUs: this.copy.atUs(),
+				commands
+			});
+			this.copy.branchWith(commands);
+		}
+		wait(us) {
+			this.copy.seek(this.copy.atUs() + us);
+		}
+		/** `null` if it takes too long. */
+		*waitUntil(holds) {
+			let { frame } = this;
+			const stepUs = Math.ceil(settingValue(frame.settings, "election-timeout").maxUs / LOOKS_PER_ELECTION);
+			for (let look = 0; !holds(frame); look += 1) {
+				if (look === 80) return null;
+				this.wait(stepUs);
+				frame = this.frame;
+				yield 0;
+			}
+			return frame;
+		}
+	};
+	// www/features/reads/cases.ts
+	init_engine$1();
+	init_settings$1();
+	init_engine();
+	init_quorum();
+	init_commands();
+	init_partition();
+	/** The mode that each case is meant to catch. */
+	var CAUGHT = {
+		follower: "stale",
+		replaced: "leader-local",
+		frozen: "lease"
+	};
+	var CASE_NAMES = Object.keys(CAUGHT);
+	/**
+	* Not every moment suits a case: the lease may be nearly over, or the old value may never have been acknowledged. So this many moments are
+	* tried. If the mode is not caught at any of them, the last result stands.
+	*/
+	var ATTEMPTS = 3;
+	/** Plays the cases, and reports each as soon as it is known. The session does not change, and is needed only until the first `yield`. */
+	function* playCases(session, key, report) {
+		const start = new Rehearsal(session);
+		try {
+			start.wait(1);
+			const obstacle = yield* unlessRefused(prepare(start, key));
+			for (const name of CASE_NAMES) {
+				report(name, obstacle ?? (yield* unlessRefused(playCase(name, start, key))));
+				yield 0;
+			}
+		} finally {
+			start.copy.free();
+		}
+	}
+	/** The engine refuses commands in a run that has reached one of its limits. */
+	function* unlessRefused(work) {
+		try {
+			return yield* work;
+		} catch (thrown) {
+			if (isRefusal$1(thrown)) return "limit";
+			throw thrown;
+		}
+	}
+	/** Brings about a healthy cluster with leases, in which the key has a value. Returns what prevents that. */
+	function* prepare(start, key) {
+		const now = start.frame;
+		if (currentConfiguration(now).voters.length < 3 || now.servers.length > 9) return "size";
+		const repairs = repairsOf(now);
+		const hasLeases = settingValue(now.settings, "stickiness") === "on";
+		start.give(hasLeases ? repairs : [...repairs, set("stickiness", "on")]);
+		if (repairs.length > 0) start.wait(settingValue(now.settings, "election-timeout").maxUs);
+		const settled = yield* start.waitUntil(isSettled);
+		const leader = settled && leaderOf(settled);
+		if (!leader) return "noLeader";
+		if (valueOn(leader, key) === null && (yield* write(start, leader.id, key)) === null) return "noWrite";
+		start.wait(roundUs(settled));
+		return null;
+	}
+	function repairsOf(frame) {
+		const idsOf = (is) => frame.servers.filter(is).map(({ id }) => id);
+		const down = idsOf(({ up, removed }) => !up && !removed);
+		const paused = idsOf(({ up, paused }) => up && paused);
+		const repairs = isPartitioned(frame) ? [HEAL] : [];
+		if (down.length > 0) repairs.push(fault$1("restart", down));
+		if (paused.length > 0) repairs.push(fault$1("resume", paused));
+		return repairs;
+	}
+	/** Whether a leader is in office, and no voter is about to depose it. */
+	function isSettled(frame) {
+		const leader = leaderOf(frame);
+		if (!leader) return false;
+		const { voters } = leader.configuration;
+		return frame.servers.every(({ id, term }) => !voters.includes(id) || term <= leader.term);
+	}
+	function* playCase(name, start, key) {
+		const healthy = new Rehearsal(start.copy, start.moves);
+		try {
+			for (let attempt = 1;; attempt += 1) {
+				const settled = yield* healthy.waitUntil(isSettled);
+				const leader = settled && leaderOf(settled);
+				if (!leader) return "noLeader";
+				const result = yield* tryCase(name, new Rehearsal(healthy.copy, healthy.moves), leader, key, attempt === ATTEMPTS);
+				if (result !== null) return result;
+				if ((yield* write(healthy, leader.id, key)) === null) return "noWrite";
+				healthy.wait(roundUs(settled));
+			}
+		} finally {
+			healthy.copy.free();
+		}
+	}
+	/** `null` if another attempt may catch the mode. Frees the trial's copy. */
+	function* tryCase(name, trial, leader, key, isLast) {
+		try {
+			const server = name === "follower" ? followerOf(leader) : leader.id;
+			const cut = moveCommand(trial.frame, [server], "alone") ?? [];
+			trial.give(name === "frozen" ? [fault$1("freeze", [server]), ...cut] : cut);
+			const led = yield* trial.waitUntil((frame) => (leaderOf(frame)?.id ?? server) !== server);
+			const writer = led && leaderOf(led)?.id;
+			if (!writer) return isLast ? "notReplaced" : null;
+			const written = yield* write(trial, writer, key);
+			if (written === null) return isLast ? "noWrite" : null;
+			trial.wait(roundUs(led));
+			const question = questionAt$1(trial.frame, {
+				server,
+				key
+			});
+			trial.give([...bringClient(trial.frame, question), ...name === "frozen" ? [fault$1("resume", [server])] : []]);
+			if (!isLast && trial.copy.tryRead(readCommands(trial.frame, question, CAUGHT[name])).missed === null) return null;
+			yield 0;
+			const { atUs, rows, hasNewClient } = askFiveWays(trial.copy, question);
+			if (rows.length === 0) return "limit";
+			return {
+				moves: trial.moves,
+				atUs,
+				question,
+				rows,
+				hasNewClient,
+				writer,
+				written
+			};
+		} finally {
+			trial.copy.free();
+		}
+	}
+	var followerOf = ({ id, configuration }) => configuration.voters.findLast((voter) => voter !== id) ?? id;
+	/** A new client joins on the server's side. If the run has all the clients that it can have, one of them moves there. */
+	function bringClient(frame, { client, server }) {
+		const side = frame.groups?.findIndex((group) => group.includes(server)) ?? -1;
+		if (side < 0 || isNewClient(frame, client)) return [];
+		return moveCommand(frame, [client], side) ?? [];
+	}
+	/** Writes a new value at a leader. Returns it, such as `x=2`, once its client has the acknowledgement, or `null` if that takes too long. */
+	function* write(trial, leader, key) {
+		const now = trial.frame;
+		const writer = questionAt$1(now, {
+			server: leader,
+			key
+		});
+		const value = String(suggestWrite(now, key).value);
+		const put = ask$1(writer.client, {
+			type: "Put",
+			key,
+			value
+		}, leader);
+		trial.give([
+			...clientSetup(now, writer),
+			...bringClient(now, writer),
+			put
+		]);
+		return (yield* trial.waitUntil(({ clients }) => {
+			const last = clients.find(({ id }) => id === writer.client)?.last;
+			return last?.outcome === "ok" && last.seq >= now.seq;
+		})) && `${key}=${value}`;
+	}
+	// www/features/placement/latency-trials.ts
+	init_engine$1();
+	init_settings$1();
+	init_sliced();
+	init_ways_to_read();
+	init_commands();
+	var OPERATIONS = [...WAYS, "write"];
+	var SEEDS = 3;
+	var sortedByTime = (trials) => trials.toSorted((a, b) => a.us === b.us ? 0 : a.us - b.us);
+	/** The lower one of two, so that it is a run that has happened. */
+	var medianOf = (trials) => sortedByTime(trials)[trials.length - 1 >> 1];
+	function* inSession(text, use) {
+		const session = openSession(text);
+		try {
+			return yield* use(session);
+		} finally {
+			session.free();
+		}
+	}
+	/** Gives commands that end with an operation to a copy of the session, and measures that operation. */
+	function* trialOf(session, commands, { roundUs, heartbeatUs }) {
+		const [copy, fromUs] = [session.copy(), session.atUs()];
+		try {
+			if (copy.atUs() < fromUs) copy.seek(fromUs);
+			copy.branchWith(commands);
+			for (let toUs = fromUs + roundUs;; toUs += roundUs) {
+				copy.seek(toUs);
+				yield 0;
+				const op = copy.lanes(fromUs, toUs).ops.findLast(({ invokedUs }) => invokedUs >= fromUs);
+				if ((!op || op.outcome === "waiting") && toUs < fromUs + 4 * roundUs + 2 * heartbeatUs) continue;
+				const us = op?.outcome === "ok" && op.returnedUs !== null ? op.returnedUs - op.invokedUs : 1e400;
+				return {
+					text: copy.text(),
+					fromUs,
+					us
+				};
+			}
+		} finally {
+			copy.free();
+		}
+	}
+	function nearestServer(client, { servers }, { voters, learners, settings }) {
+		const distance = (to) => settingValue(settings, "latency", {
+			from: client,
+			to
+		}).maxUs;
+		return servers[0] ?? [...voters, ...learners].reduce((best, id) => distance(id) < distance(best) ? id : best);
+	}
+	/** The medians of a few seeds. */
+	function* latencyTrials(cluster, leader, operations) {
+		const places = cluster.places.filter(({ client }) => client);
+		const trials = new Map(operations.map((kind) => [kind, places.map(() => [])]));
+		const hasLeases = settingValue(cluster.settings, "stickiness") === "on";
+		const groups = Map.groupBy(operations, (kind) => kind === "lease" && !hasLeases);
+		for (let seed = 1; seed <= SEEDS; seed++) for (const [addsLeases, kinds] of groups) {
+			const { lines, readyUs } = startOf(cluster, leader, [`seed ${seed}`, ...addsLeases ? ["set stickiness on"] : []]);
+			const fromUs = readyUs + Math.round(cluster.heartbeatUs * seed / 4);
+			yield* inSession(`${lines.join("\n")}\n`, function* (session) {
+				yield* seekInSlices(session, fromUs);
+				for (const kind of kinds) for (const [i, place] of places.entries()) trials.get(kind)?.[i]?.push(yield* trialOf(session, requestOf(kind, place, leader, cluster), cluster));
+			});
+		}
+		const medians = (row) => new Map(places.map(({ name }, i) => [name, medianOf(row[i] ?? [])]));
+		return new Map(Array.from(trials, ([kind, row]) => [kind, medians(row)]));
+	}
+	/** The client knows the leader. It asks its nearest server only if any server may answer. */
+	function requestOf(kind, place, leader, cluster) {
+		const client = place.client ?? "C1";
+		if (kind === "write") return [ask$1(client, {
+			type: "Put",
+			key: "x",
+			value: "2"
+		}, leader)];
+		if (kind === "log") return [ask$1(client, {
+			type: "Get",
+			key: "x"
+		}, leader)];
+		return [ask$1(client, {
+			type: "Read",
+			key: "x",
+			mode: kind
+		}, kind === "stale" ? nearestServer(client, place, cluster) : leader)];
+	}
+	/** For each read mode, the first case of *Compare reads* in which it is stale. `null` if a case cannot be played in this cluster. */
+	function* staleCases(cluster, leader) {
+		const { lines, readyUs } = startOf(cluster, leader, []);
+		return yield* inSession(`${lines.join("\n")}\n`, function* (session) {
+			yield* seekInSlices(session, readyUs);
+			const found = /* @__PURE__ */ new Map();
+			let areAllPlayed = true;
+			yield* playCases(session, "x", (name, result) => {
+				if (typeof result === "string") {
+					areAllPlayed = false;
+					return;
+				}
+				for (const { way, read, commands } of result.rows) {
+					if (found.has(way) || verdictOf$1(read) !== "stale") continue;
+					const text = inCopy(session, (copy) => {
+						goToColumn(copy, result);
+						copy.branchWith(commands);
+						return copy.text();
+					});
+					found.set(way, {
+						name,
+						text,
+						fromUs: readyUs
+					});
+				}
+			});
+			return areAllPlayed ? found : null;
+		});
+	}
+	// www/features/placement/loss-trials.ts
+	init_sliced();
+	init_format();
+	init_quorum();
+	init_ways_to_read();
+	init_commands();
+	/** For how many election timeouts a copy waits for a leader: with a majority, and without one. */
+	var PATIENCE = {
+		hopeful: 20,
+		hopeless: 2
+	};
+	var leavesMajority = ({ voters }, lost) => 2 * voters.filter((id) => !lost.includes(id)).length > voters.length;
+	function* lossTrials(cluster, leader, lost) {
+		const runs = [];
+		const seeds = leavesMajority(cluster, lost) ? 20 : 1;
+		for (let seed = 1; seed <= seeds; seed++) {
+			runs.push(yield* lossRun(cluster, leader, lost, seed));
+			yield 0;
+		}
+		const summary = (trials) => ({
+			median: medianOf(trials),
+			worst: sortedByTime(trials).at(-1)
+		});
+		const write = summary(runs.map((run) => run.write));
+		return {
+			survives: Number.isFinite(write.median.us),
+			outage: summary(runs.map((run) => run.outage)),
+			write,
+			reads: runs[0]?.reads ?? [],
+			needlessElections: runs.reduce((sum, run) => sum + run.needlessElections, 0)
+		};
+	}
+	function* lossRun(cluster, leader, lost, seed) {
+		const { lines, readyUs } = startOf(cluster, leader, [`seed ${seed}`]);
+		const crashUs = readyUs + Math.round(cluster.heartbeatUs * seed / 21);
+		const text = [
+			...lines,
+			`@${crashUs}us crash ${lost.join(" ")}`,
+			""
+		].join("\n");
+		return yield* inSession(text, function* (session) {
+			const patience = leavesMajority(cluster, lost) ? PATIENCE.hopeful : PATIENCE.hopeless;
+			const frame = yield* untilCommitted(session, crashUs, patience, cluster);
+			const successor = committingLeader(frame);
+			const terms = Math.max(...frame.servers.map(({ term }) => term));
+			const needlessElections = leavesMajority(cluster, lost) ? Math.max(0, terms - (lost.includes(leader) ? 2 : 1)) : 0;
+			const reads = seed === 1 ? yield* answeredReads(session, frame, cluster) : [];
+			const never = {
+				text,
+				fromUs: crashUs,
+				us: 1e400
+			};
+			if (!successor) return {
+				outage: never,
+				write: never,
+				reads,
+				needlessElections
+			};
+			const seq = session.committed(serverNumber(successor.id), successor.lastIndex) ?? 0;
+			const outage = {
+				...never,
+				us: Math.max(0, (session.events(seq, 1)[0]?.atUs ?? 0) - crashUs)
+			};
+			const question = {
+				client: clientBeside(successor.id, frame),
+				server: successor.id,
+				key: "x"
+			};
+			const put = ask$1(question.client, {
+				type: "Put",
+				key: "x",
+				value: "2"
+			}, successor.id);
+			return {
+				outage,
+				write: yield* trialOf(session, [...clientSetup(frame, question), put], cluster),
+				reads,
+				needlessElections
+			};
+		});
+	}
+	/** In an idle cluster, a new leader's last entry is its no-op. A write would have been committed with it. */
+	function committingLeader(frame) {
+		const leader = leaderOf(frame);
+		return leader && hasMajority(frame, leader.id) && leader.commitIndex >= leader.lastIndex ? leader : void 0;
+	}
+	/** The first look comes after a whole timeout, so that a leader that will step down has done so. */
+	function* untilCommitted(session, crashUs, patience, { timeout }) {
+		for (let waitedUs = timeout.maxUs;; waitedUs += Math.ceil(timeout.maxUs / 2)) {
+			yield* seekInSlices(session, crashUs + waitedUs);
+			const frame = clusterState(session);
+			if (committingLeader(frame) || waitedUs >= patience * timeout.maxUs) return frame;
+		}
+	}
+	/** A client of the server's region, or else a new one. */
+	function clientBeside(server, { regions = [], clients }) {
+		const members = regions.find((region) => region.members.includes(server))?.members ?? [];
+		return clients.find(({ id }) => members.includes(id))?.id ?? `C${clients.length + 1}`;
+	}
+	function* answeredReads(session, frame, cluster) {
+		const server = (leaderOf(frame) ?? frame.servers.find(({ up }) => up))?.id;
+		if (!server) return [];
+		const question = {
+			client: clientBeside(server, frame),
+			server,
+			key: "x"
+		};
+		const answered = [];
+		for (const way of WAYS) {
+			const { us } = yield* trialOf(session, readCommands(frame, question, way), cluster);
+			if (Number.isFinite(us)) answered.push(way);
+		}
+		return answered;
+	}
+	// www/features/placement/placement.ts
+	init_quorum();
+	/** The leader is in the region of the wished server, or else of the present leader. `null` if no region has a voter. */
+	function questionAt(frame, regions, wished, operations = OPERATIONS) {
+		const cluster = idleClusterOf(frame, regions);
+		const able = cluster.places.filter(({ voters }) => voters.length > 0);
+		const placeOf = (id = "") => able.find(({ name }) => regions.some((one) => one.name === name && one.members.includes(id)));
+		const leaderPlace = placeOf(wished) ?? placeOf(leaderOf(frame)?.id) ?? placeOf(currentConfiguration(frame).voters[0]) ?? able[0];
+		return leaderPlace ? {
+			cluster,
+			leaderPlace,
+			operations
+		} : null;
+	}
+	var leaderIn = ({ leaderPlace }) => leaderPlace.voters[0] ?? "S1";
+	/** Equal questions have equal answers. */
+	var keyOf = (question) => JSON.stringify([
+		question.cluster.header,
+		question.cluster.system,
+		leaderIn(question),
+		question.operations
+	]);
+	var unanswered = (question) => ({
+		...question,
+		latencies: /* @__PURE__ */ new Map(),
+		losses: /* @__PURE__ */ new Map()
+	});
+	/** Fills a placement, and yields the share that is done. */
+	function* measure(placement) {
+		const { cluster, operations, losses } = placement;
+		const leader = leaderIn(placement);
+		const withServers = cluster.places.filter(({ servers }) => servers.length > 0);
+		const steps = withServers.length + 1;
+		placement.latencies = yield* atShare(0, latencyTrials(cluster, leader, operations));
+		placement.stale = operations.length > 1 ? yield* atShare(1 / steps, staleCases(cluster, leader)) : null;
+		for (const [i, { name, servers }] of withServers.entries()) losses.set(name, yield* atShare((i + 1) / steps, lossTrials(cluster, leader, servers)));
+		return placement;
+	}
+	/** Does the work, but reports this progress instead of its own. */
+	function* atShare(share, work) {
+		try {
+			for (let step = work.next();; step = work.next()) {
+				if (step.done) return step.value;
+				yield share;
+			}
+		} finally {
+			work.return(void 0);
+		}
+	}
+	// www/features/placement/measured.ts
+	init_engine$1();
+	init_t();
+	var placementWork = (question) => ({
+		key: keyOf(question),
+		begin() {
+			const result = unanswered(question);
+			return {
+				result,
+				steps: measure(result)
+			};
+		}
+	});
+	var MOST_KEPT = 12;
+	var finished = /* @__PURE__ */ new Map();
+	var Measured = class extends f {
+		#key;
+		#progress;
+		#redraw = () => {};
+		render(work, draw) {
+			if (work.key !== this.#key) {
+				this.#key = work.key;
+				this.#progress = finished.get(work.key) ?? this.#begin(work);
+			}
+			const [progress, labels] = [this.#progress, currentLabels()];
+			this.#redraw = () => withLabels(labels, () => this.setValue(draw(progress)));
+			return draw(progress);
+		}
+		disconnected() {
+			this.#key = this.#progress = void 0;
+		}
+		#begin(work) {
+			const { result, steps } = work.begin();
+			const progress = {
+				result,
+				share: 0
+			};
+			setTimeout(() => this.#run(work.key, progress, steps));
+			return progress;
+		}
+		async #run(key, progress, steps) {
+			const pauseIfDue = timeSlices();
+			try {
+				while (this.#progress === progress) {
+					const step = steps.next();
+					if (step.done) break;
+					if (step.value > progress.share) {
+						progress.share = Math.min(step.value, .99);
+						this.#redraw();
+					}
+					await pauseIfDue();
+				}
+			} catch (thrown) {
+				if (!isRefusal$1(thrown)) throw thrown;
+				progress.refusal = thrown.message;
+			} finally {
+				steps.return(void 0);
+			}
+			if (this.#progress !== progress) return;
+			progress.share = 1;
+			if (finished.size >= MOST_KEPT) finished.clear();
+			finished.set(key, progress);
+			this.#redraw();
+		}
+	};
+	var measured = e$1(Measured);
+	// www/features/placement/system-reads.ts
+	var SYSTEM_READS = {
+		etcd: ["stale", "read-index"],
+		K3s: ["stale", "read-index"],
+		"Consul server": [
+			"stale",
+			"leader-local",
+			"read-index"
+		],
+		"ClickHouse Keeper": ["stale", "log"],
+		TiKV: [
+			"stale",
+			"lease",
+			"read-index"
+		]
+	};
+	// www/features/placement/tables.ts
+	init_t();
+	init_round_trips();
+	init_in_language();
+	init_ways_to_read();
+	var PENDING = { text: "" };
+	var STALE_IF = {
+		follower: translatable("stale if a follower is cut off"),
+		replaced: translatable("stale if the leader is replaced"),
+		frozen: translatable("stale if the leader freezes")
+	};
+	function timeText$1(us) {
+		if (!Number.isFinite(us)) return "–";
+		return us < 999500 ? roundTripText(us) : `${(us / 1e6).toFixed(1)}\u00a0s`;
+	}
+	function operationHead(kind, { stale, cluster: { system } }) {
+		if (kind === "write") return { text: t$3("A write") };
+		const name = t$3(WAYS_TO_READ[kind].name);
+		const text = system && SYSTEM_READS[system]?.includes(kind) === false ? t$3("# (not in #)", name, system) : name;
+		const found = stale?.get(kind);
+		if (found) return {
+			text,
+			note: {
+				text: t$3(STALE_IF[found.name]),
+				isWarning: true,
+				run: found
+			}
+		};
+		return {
+			text,
+			note: { text: stale ? t$3("never stale in these cases") : t$3(WAYS_TO_READ[kind].how) }
+		};
+	}
+	function latencyTable(placement, titleOf) {
+		const { cluster, leaderPlace, latencies, operations } = placement;
+		const places = cluster.places.filter(({ client }) => client);
+		const all = [...latencies.values()].flatMap((row) => Array.from(row.values(), ({ us }) => us));
+		const longest = Math.max(1, ...all.filter(Number.isFinite));
+		const cell = (run) => run ? {
+			text: timeText$1(run.us),
+			run,
+			share: Number.isFinite(run.us) ? run.us / longest : 0
+		} : PENDING;
+		return {
+			heading: t$3("With the leader in #, a client waits", titleOf(leaderPlace.name)),
+			columns: places.map(({ name }) => titleOf(name)),
+			rows: operations.map((kind) => [operationHead(kind, placement), ...places.map(({ name }) => cell(latencies.get(kind)?.get(name)))])
+		};
+	}
+	function withWorst({ median, worst }) {
+		const text = Number.isFinite(worst.us) ? t$3("worst: #", timeText$1(worst.us)) : t$3("worst: no leader");
+		return {
+			text: timeText$1(median.us),
+			run: median,
+			note: {
+				text,
+				run: worst
+			}
+		};
+	}
+	function readsText(reads) {
+		if (reads.length === WAYS.length) return t$3("all|reads");
+		return reads.length === 0 ? t$3("none|reads") : tList(reads.map((way) => t$3(WAYS_TO_READ[way].name)));
+	}
+	function lossCells({ survives, outage, write, reads }) {
+		const read = { text: readsText(reads) };
+		if (!survives) return [
+			{
+				text: t$3("the cluster stops"),
+				isWarning: true,
+				run: outage.median
+			},
+			{ text: "–" },
+			read
+		];
+		return [
+			outage.worst.us === 0 ? {
+				text: t$3("no outage"),
+				run: outage.median
+			} : withWorst(outage),
+			withWorst(write),
+			read
+		];
+	}
+	function lossTable({ cluster, losses }, titleOf) {
+		const columns = [
+			t$3("No writes for"),
+			t$3("Then a commit takes"),
+			t$3("Reads that work")
+		];
+		const rows = [];
+		for (const { name, servers } of cluster.places) {
+			const loss = losses.get(name);
+			if (servers.length > 0) rows.push([{ text: titleOf(name) }, ...loss ? lossCells(loss) : columns.map(() => PENDING)]);
+		}
+		return {
+			heading: t$3("If a region is lost"),
+			columns,
+			rows
+		};
+	}
+	/** Split votes happen with any timeouts, so they are mentioned only if the distances are their likely cause. */
+	function electionsWarning({ timeout, settings }, count) {
+		if (count === 0 || timeout.minUs >= 8 * longestUs(settings, "latency")) return "";
+		return t$3("The election timeout is too short for these distances. Needless elections in the simulated runs: #.", count);
+	}
+	function warningOn({ cluster, losses }) {
+		return electionsWarning(cluster, [...losses.values()].reduce((sum, loss) => sum + loss.needlessElections, 0));
+	}
+	var methodText = () => t$3("Simulated in an idle cluster. The times are medians; a loss is played # times.", 20);
+	// www/features/figures/pictures/on-demand/placement.ts
+	init_lit_html();
+	init_t();
+	init_titles();
+	init_fields();
+	var NEEDS_REGIONS = "The picture “placement” needs the built-in Raft, and at least two regions.";
+	var placement_default = {
+		about: "what clients wait for in each region, and what the loss of each region does. The server in `read=\"C1.S3.x\"` chooses the leader’s region.",
+		traits: { time: "none" },
+		layers: {},
+		button: null,
+		styles: diagram_default,
+		paint: paint$4,
+		onStage: onStage$2
+	};
+	function drawn(placement, ui, width) {
+		const titleOf = (region) => regionTitle(ui, region);
+		return withLabels(ui.appearance?.labels ?? ui.translations, () => {
+			return placementDiagram([latencyTable(placement, titleOf), lossTable(placement, titleOf)], `${warningOn(placement)} ${methodText()}`.trim(), width);
+		});
+	}
+	function* paint$4(session, { mode }) {
+		const frame = clusterState(session);
+		const { regions = [], protocol, atUs } = frame;
+		const question = regions.length > 1 && protocol === "raft" && questionAt(frame, regions, "read" in mode ? mode.read.server : void 0);
+		if (!question) throw new FieldError(FIELDS.common.pictures, NEEDS_REGIONS);
+		const placement = yield* measure(unanswered(question));
+		return {
+			atUs,
+			describesItself: true,
+			draw: (ui, width) => drawn(placement, ui, width)
+		};
+	}
+	function onStage$2({ viewModel: { frame, ui } }) {
+		const { regions = [], protocol } = frame;
+		const question = regions.length > 1 && protocol === "raft" && questionAt(frame, regions);
+		if (!question) return T`<p class="soft">${NEEDS_REGIONS}</p>`;
+		return T`${measured(placementWork(question), ({ result }) => fittedArea(t$3("Read modes"), ui, (width) => drawn(result, ui, width)))}`;
 	}
 	// www/features/figures/pictures/on-demand/reads.ts
 	init_lit_html();
@@ -40044,6 +42218,7 @@ ${[...lines, ...below].join("\n")}
 		"space-time": space_time_default,
 		analysis: analysis_default,
 		compare: compare_default,
+		placement: placement_default,
 		costs: costs_default,
 		reads: reads_default$1
 	};
@@ -40052,7 +42227,7 @@ ${[...lines, ...below].join("\n")}
 	// www/features/reads/reads.css?inline
 	var reads_default = ".reads-card {\n  position: relative;\n  container-type: size;\n}\n\n.ways {\n  min-height: 0;\n  font-size: var(--size-small);\n  flex: 1 1 0;\n  grid-template-columns: auto repeat(4, auto) auto minmax(72px, 1fr);\n  grid-auto-rows: max-content;\n  align-content: start;\n  gap: 0 8px;\n  padding: 2px 14px 8px;\n  display: grid;\n}\n\n.ways > [role=\"row\"] {\n  grid-column: 1 / -1;\n  grid-template-columns: subgrid;\n  align-items: center;\n  min-height: 22px;\n  display: grid;\n}\n\n.ways > .way + .way {\n  border-top: 1px solid var(--line);\n}\n\n.ways > .current [role=\"rowheader\"] {\n  font-weight: 650;\n}\n\n.ways [role=\"rowheader\"] button {\n  text-decoration: none;\n}\n\n.ways [role=\"rowheader\"] button:hover {\n  text-decoration: underline;\n}\n\n.ways [role=\"rowheader\"] {\n  white-space: nowrap;\n}\n\n.ways [role=\"columnheader\"] {\n  color: var(--ink-faint);\n}\n\n.ways :is([role=\"columnheader\"]:nth-child(n+2), [role=\"cell\"]):not(.verdict, .took, .listed > div) {\n  text-align: right;\n}\n\n.ways .verdict {\n  white-space: nowrap;\n}\n\n.ways :is(.verdict, .link).good {\n  color: var(--good);\n}\n\n.ways :is(.verdict, .link).bad {\n  color: var(--bad);\n}\n\n.took {\n  cursor: crosshair;\n  min-height: var(--hill, 18px);\n  align-self: stretch;\n  position: relative;\n}\n\n.hills {\n  width: 100%;\n  height: var(--hill, 18px);\n  position: absolute;\n  inset: auto 0 0;\n}\n\n.hills path {\n  fill: none;\n  vector-effect: non-scaling-stroke;\n}\n\n.hills .base {\n  stroke: var(--line);\n}\n\n.hills .hill {\n  fill: color-mix(in srgb, var(--accent) 45%, var(--card));\n}\n\n.hills .p50 {\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.hills .p99 {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n}\n\n.hills .point {\n  stroke: var(--accent);\n}\n\n.within {\n  background: var(--card);\n  border-radius: 3px;\n  padding: 0 2px;\n  position: absolute;\n  inset: 2px 2px auto auto;\n}\n\n.within.left {\n  inset: 2px auto auto 2px;\n}\n\n.scale {\n  outline-offset: -2px;\n  border-radius: 3px;\n  position: absolute;\n  inset: 0;\n}\n\n.scale > span {\n  top: 50%;\n  left: calc(var(--x) * 1%);\n  transform: translate(calc(var(--x) * -1%), -50%);\n  white-space: nowrap;\n  position: absolute;\n}\n\n.listed > div {\n  grid-column: 1 / -1;\n  margin-bottom: 4px;\n}\n\n.stale-read[aria-pressed=\"true\"] {\n  background: var(--bad-soft);\n}\n\n.pad.none {\n  flex-direction: column;\n  align-items: flex-start;\n  gap: 10px;\n  display: flex;\n}\n\n.reads-card > progress {\n  width: auto;\n  height: 3px;\n  accent-color: var(--accent);\n  position: absolute;\n  inset: 0 14px auto;\n}\n\n@container (width <= 470px) {\n  .ways {\n    grid-template-columns: auto repeat(4, auto) auto;\n    justify-content: space-between;\n    gap: 0 6px;\n    padding: 2px 10px 8px;\n  }\n\n  .ways [role=\"rowheader\"] button {\n    white-space: normal;\n    text-align: left;\n  }\n\n  .ways .took {\n    grid-column: 1 / -1;\n  }\n\n  .ways .heads .took {\n    grid-row: 1;\n  }\n\n  .ways .heads > :not(.took) {\n    grid-row: 2;\n  }\n}\n\n.ways > .caveat {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 6px;\n}\n\n.ways > .key {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 10px;\n  display: none;\n}\n\n@container (height >= 330px) {\n  .ways {\n    --hill: 28px;\n  }\n\n  .ways > [role=\"row\"] {\n    min-height: 30px;\n  }\n\n  .ways > .key {\n    display: block;\n  }\n}\n";
 	// www/stage/style/stage-picture.css?inline
-	var stage_picture_default = ".stage-picture {\n  gap: calc(4px + var(--added-gap, 0px)) calc(1.5% + var(--added-gap, 0px));\n  flex: 1;\n  align-self: stretch;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .slow, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
+	var stage_picture_default = ".stage-picture {\n  gap: calc(4px + var(--added-gap, 0px)) calc(1.5% + var(--added-gap, 0px));\n  flex: 1;\n  align-self: stretch;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .awaits-regions .cluster {\n    visibility: hidden;\n  }\n\n  :not(.with-regions) > .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .slow, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/embed/headless/selectors.ts
 	var PART = /:(is|not)\(([^)]*)\)|\.([\w-]+)|\[class\*="?([^"\]]*)"?\]|(:root)|(::?[\w-]+|\[[^\]]*\])|([\w-]+)|\*|(.)/g;
 	function patternOf(selector) {
@@ -41809,7 +43984,7 @@ ${[...lines, ...below].join("\n")}
 				const reached = cluster.reachedBy(name).map((one) => one.name);
 				const sets = cluster.count(reached, name);
 				const say = () => ({
-					...sentence([name], phraseOf("# wants to lead, but cannot win", named$5(name)), isMajority$1(sets) ? null : phraseOf("it reaches only #", shareOf(sets, "servers"))),
+					...sentence([name], phraseOf("# wants to lead, but cannot win", named$5(name)), isMajority$1(sets) ? null : phraseOf("it reaches only #", shareOf$1(sets, "servers"))),
 					claims: [...hasRole([name], role), mentions$1(...reached)]
 				});
 				this.#narration.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
@@ -41947,7 +44122,7 @@ ${[...lines, ...below].join("\n")}
 				let aside = old.length > 0 ? stillLeading(old) : null;
 				if (!isMajority$1(sets)) aside = phraseOf("no majority: a rule is off");
 				this.#narration.tell(traceEvent, "elected", [name], () => ({
-					...sentence([name], phraseOf("# wins term # with #|narrated", named$5(name), termOf$1(term), shareOf(sets, "votes")), aside),
+					...sentence([name], phraseOf("# wins term # with #|narrated", named$5(name), termOf$1(term), shareOf$1(sets, "votes")), aside),
 					claims: [
 						...hasRole([name], "leader", term),
 						{
@@ -42061,10 +44236,10 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** A partition replaces the one before it. So one that separates only clients reunites the servers. */
 	function partitionClause(groups) {
-		const [side, other] = groups.filter((group) => group.some(isServer));
+		const [side, other] = groups.filter((group) => group.some(isServer$1));
 		if (other) return phraseOf("the network is split: #", groups.map(namesOf$1).reduce((left, right) => phraseOf("# | #", left, right)));
 		const clients = groups.filter((group) => group !== side).flat();
-		return side && clients.length > 0 ? phraseOf("the partition separates only # from #", namesOf$1(clients), namesOf$1(side.filter(isServer))) : phraseOf("no partition separates the servers");
+		return side && clients.length > 0 ? phraseOf("the partition separates only # from #", namesOf$1(clients), namesOf$1(side.filter(isServer$1))) : phraseOf("no partition separates the servers");
 	}
 	/** What an order asks for: `take a snapshot`, or as the predicate of a sentence, `takes a snapshot`. */
 	function actionOf(order, isPredicate = false) {
@@ -42216,7 +44391,7 @@ ${[...lines, ...below].join("\n")}
 	// www/run/explain/steps/incidents.ts
 	/** The servers of each group, the fewest first. None if all servers are together. */
 	function sidesOf(groups) {
-		const sides = groups.map((group) => group.filter(isServer)).filter((side) => side.length > 0);
+		const sides = groups.map((group) => group.filter(isServer$1)).filter((side) => side.length > 0);
 		return sides.length > 1 ? sides.sort((a, b) => a.length - b.length) : [];
 	}
 	var MOST_RECEIVERS, Incidents, concernsClients, isReconfiguration, sayLinks;
@@ -42349,8 +44524,8 @@ ${[...lines, ...below].join("\n")}
 			/** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
 			#movedClient(traceEvent) {
 				const { groups, lastGroups } = this.#narration.cluster;
-				const sideOf = (name, all) => all.find((group) => group.includes(name))?.filter(isServer);
-				const client = [...groups, ...lastGroups].flat().find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
+				const sideOf = (name, all) => all.find((group) => group.includes(name))?.filter(isServer$1);
+				const client = [...groups, ...lastGroups].flat().find((name) => !isServer$1(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
 				if (client === void 0) return false;
 				const side = sideOf(client, groups);
 				const clause = side ? phraseOf("# is now on the side of #", named$5(client), namesOf$1(side) || phraseOf("no server|side")) : phraseOf("# is now between the sides", named$5(client));
@@ -42667,7 +44842,7 @@ ${[...lines, ...below].join("\n")}
 				if (left.length === 0 || !cluster.isRaft) return [];
 				const sets = cluster.count(left);
 				const counted = sets.flatMap((set) => set.counted);
-				const are = phraseOf(verb(counted, "# is left", "# are left"), shareOf(sets));
+				const are = phraseOf(verb(counted, "# is left", "# are left"), shareOf$1(sets));
 				const [areEnough, canElect] = [isMajority$1(sets), cluster.canElect(left)];
 				if (!areEnough && !canElect) return [phraseOf("only #: no majority", are)];
 				const hadNoVote = sets.length > 0 && sets.every(({ voters }) => !names.some((name) => voters.includes(name)));
@@ -42690,7 +44865,7 @@ ${[...lines, ...below].join("\n")}
 			case "majority": return phraseOf(verb(entries, "# is committed: a majority has it on disk", "# are committed: a majority has them on disk"), all);
 			case "laterEntry": return phraseOf(verb(entries, "# is committed: an entry of the leader’s own term reached a majority", "# are committed: an entry of the leader’s own term reached a majority"), all);
 			case "earlierTermCounted": return phraseOf("# commits # without an entry of its own term", named$5(leader), all);
-			case "tooFewCopies": return phraseOf("# commits # with #", named$5(leader), all, shareOf(onDisk, "copies"));
+			case "tooFewCopies": return phraseOf("# commits # with #", named$5(leader), all, shareOf$1(onDisk, "copies"));
 		}
 	}
 	var init_commit_reasons = __esmMin((() => {
@@ -43132,7 +45307,7 @@ ${[...lines, ...below].join("\n")}
 				const isEven = waiting.every((one) => cluster.copies(one).onDisk.length === holders.length);
 				const isListed = labels.length <= MOST_LISTED$1;
 				const what = isListed ? listOf$1(labels.map(verbatim)) : phraseOf("# and # more|writes", first, numberOf$1(labels.length - 1));
-				const disks = shareOf(sets, "disks");
+				const disks = shareOf$1(sets, "disks");
 				const tooFew = isEven ? phraseOf(verb(labels, "it is on only #", "they are on only #"), disks) : phraseOf("# is on only #", first, disks);
 				const unacknowledged = holders.some((holder) => entry.refusedBy.has(holder)) ? phraseOf("it has retried after a refusal, and is waiting for acknowledgements") : phraseOf("it is waiting for acknowledgements from a majority");
 				const waitsForDisk = waitsForOwnDisk(this.#narration, entry, holders, traceEvent.atUs);
@@ -45534,6 +47709,50 @@ ${[...lines, ...below].join("\n")}
 		"# in between": "# 个中间节点",
 		"# away": "相距 #",
 		"far away": "远距离",
+		down: "宕机",
+		split: "内部分区",
+		"With the leader in #, a client waits": "Leader 在 # 时，客户端的等待时间",
+		"A write": "一次写入",
+		"# (not in #)": "#（# 没有）",
+		"stale if a follower is cut off": "Follower 被隔离时会读到旧值",
+		"stale if the leader is replaced": "Leader 被取代时会读到旧值",
+		"stale if the leader freezes": "Leader 卡住时会读到旧值",
+		"never stale in these cases": "这些情况下都不会读到旧值",
+		"If a region is lost": "如果一个地域宕机",
+		"No writes for": "写入中断",
+		"Then a commit takes": "此后提交耗时",
+		"Reads that work": "仍可用的读取",
+		"the cluster stops": "集群停摆",
+		"no outage": "不中断",
+		"worst: #": "最差：#",
+		"worst: no leader": "最差：选不出 Leader",
+		"all|reads": "全部",
+		"none|reads": "无",
+		"The election timeout is too short for these distances. Needless elections in the simulated runs: #.": "对这些距离来说，选举超时太短。模拟运行中多余的选举：# 次。",
+		"Simulated in an idle cluster. The times are medians; a loss is played # times.": "在空闲集群中模拟。时间均为中位数；每种宕机运行 # 次。",
+		"in the majority": "属于多数派",
+		majority: "多数派",
+		"# to #|distance": "距 #2 #1",
+		California: "加利福尼亚",
+		Texas: "得克萨斯",
+		Iowa: "艾奥瓦",
+		Toronto: "多伦多",
+		Virginia: "弗吉尼亚",
+		"São Paulo": "圣保罗",
+		Dublin: "都柏林",
+		London: "伦敦",
+		Paris: "巴黎",
+		Amsterdam: "阿姆斯特丹",
+		Frankfurt: "法兰克福",
+		Sweden: "瑞典",
+		Johannesburg: "约翰内斯堡",
+		Dubai: "迪拜",
+		Pune: "浦那",
+		Singapore: "新加坡",
+		"Hong Kong": "香港",
+		Seoul: "首尔",
+		Tokyo: "东京",
+		Sydney: "悉尼",
 		"vote?": "投票？",
 		yes: "同意",
 		no: "拒绝",
@@ -46888,7 +49107,7 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	// www/embed/headless/figure.ts
-	init_layout();
+	init_layout$1();
 	init_show();
 	init_steps();
 	init_scene();
@@ -46968,7 +49187,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/embed/headless/main.ts
 	init_large_clusters();
-	init_layout();
+	init_layout$1();
 	init_message_rows();
 	init_types();
 	init_violation_highlight();
@@ -47307,7 +49526,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		if (!scene.answers && !scene.isPointed) yield* noEffect(["answered"], "without “answers”");
 		if (!scene.isPointed) yield* noEffect(["rule"], "without “pointed”");
-		if (!pictures.includes("compare")) yield* noEffect(["read"], "without the picture “compare”");
+		if (!pictures.includes("compare") && !pictures.includes("placement")) yield* noEffect(["read"], "without the picture “compare”");
 		if (!pictures.includes("reads")) yield* noEffect(["stale"], "without the picture “reads”");
 		if (!(pictures.length === 0 || pictures.includes("logs") || pictures.includes("terms"))) yield* noEffect(["index"], "without the picture “logs” or “terms”");
 		if (!pictures.includes("space-time") || scene.clip || hasEnd(scenario)) yield ["zoom", "A figure chooses its own range of time. Use “clip” instead of “zoom”."];
@@ -47327,6 +49546,7 @@ ${[...lines, ...below].join("\n")}
 	/** The pictures and views that are about the whole cluster, and those that have only servers. */
 	var WITHOUT_SERVERS = [
 		"compare",
+		"placement",
 		"reads",
 		"chart",
 		"events",
@@ -48546,7 +50766,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/tools/judge/parts.ts
 	init_lit_html();
-	init_layout();
+	init_layout$1();
 	init_types();
 	init_engine();
 	init_violations();

@@ -27,7 +27,7 @@ export interface Trial extends Playable {
 export type OperationKind = Way | 'write';
 export const OPERATIONS: readonly OperationKind[] = [...WAYS, 'write'];
 
-const SEEDS = 5;
+const SEEDS = 3;
 
 export const sortedByTime = <T extends Trial>(trials: readonly T[]): T[] =>
   trials.toSorted((a, b) => (a.us === b.us ? 0 : a.us - b.us));
@@ -63,7 +63,8 @@ export function* trialOf(
       copy.seek(toUs);
       yield 0;
       const op = copy.lanes(fromUs, toUs).ops.findLast(({ invokedUs }) => invokedUs >= fromUs);
-      if (op?.outcome === 'waiting' && toUs < fromUs + 3 * roundUs + heartbeatUs) continue;
+      // A first lease read waits for a round of heartbeats before it begins.
+      if ((!op || op.outcome === 'waiting') && toUs < fromUs + 4 * roundUs + 2 * heartbeatUs) continue;
       const us = op?.outcome === 'ok' && op.returnedUs !== null ? op.returnedUs - op.invokedUs : Infinity;
       return { text: copy.text(), fromUs, us };
     }

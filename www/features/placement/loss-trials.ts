@@ -78,7 +78,7 @@ function* lossRun(
     const needlessElections = leavesMajority(cluster, lost)
       ? Math.max(0, terms - (lost.includes(leader) ? 2 : 1))
       : 0;
-    const reads = seed === 1 ? answeredReads(session, frame) : [];
+    const reads = seed === 1 ? yield* answeredReads(session, frame, cluster) : [];
     const never = { text, fromUs: crashUs, us: Infinity };
     if (!successor) return { outage: never, write: never, reads, needlessElections };
 
@@ -119,9 +119,14 @@ function clientBeside(server: string, { regions = [], clients }: Frame): string 
   return clients.find(({ id }) => members.includes(id))?.id ?? `C${clients.length + 1}`;
 }
 
-function answeredReads(session: SessionView, frame: Frame): Way[] {
+function* answeredReads(session: SessionView, frame: Frame, cluster: IdleCluster): Sliced<Way[]> {
   const server = (leaderOf(frame) ?? frame.servers.find(({ up }) => up))?.id;
   if (!server) return [];
   const question = { client: clientBeside(server, frame), server, key: 'x' };
-  return WAYS.filter((way) => session.tryRead(readCommands(frame, question, way)).outcome?.type === 'Ok');
+  const answered: Way[] = [];
+  for (const way of WAYS) {
+    const { us } = yield* trialOf(session, readCommands(frame, question, way), cluster);
+    if (Number.isFinite(us)) answered.push(way);
+  }
+  return answered;
 }

@@ -11,6 +11,7 @@ import {
   expect,
   freshTest,
   openEditor,
+  openIntro,
   openText,
   rendered,
   sample,
@@ -110,6 +111,90 @@ test('the editor inserts the latencies between known cities', async ({ page }) =
   await editor.pressSequentially('set lat');
   await page.getByRole('option', { name: /between the cities/ }).dispatchEvent('mousedown');
   await expect(editor).toContainText('set latency paris<->tokyo 112.9ms..115.1ms');
+});
+
+const numbers = async (page: Page): Promise<string[]> => {
+  await expect(page.locator('.placement-tables')).toHaveAttribute('aria-busy', 'false', { timeout: 30_000 });
+  return page.locator('.placement-table td').allInnerTexts();
+};
+
+test('from the front page, a link with the tables and a conclusion takes thirteen clicks', async ({
+  page,
+}) => {
+  await openIntro(page);
+  await page.getByText('Skip', { exact: true }).click();
+  await page.getByRole('button', { name: '5 servers' }).click();
+  for (const name of ['Your own…', 'Virginia', 'Frankfurt', 'Tokyo', 'Start this cluster', 'Compare reads'])
+    await button(page, name).click();
+  await page.getByLabel('The leader’s region').selectOption('Frankfurt');
+  await expect(page.getByRole('row', { name: /^Lease/ })).toHaveText(/9[56]\sms\s*0\.\d\sms\s*23\d\sms/);
+  const sent = await numbers(page);
+  expect(await accessibilityProblems(page)).toEqual([]);
+  expect(await collisions(page)).toEqual([]);
+  await button(page, 'Share').click();
+  await page
+    .getByRole('dialog')
+    .getByRole('textbox', { name: /question/i })
+    .fill('Where should the leader be?');
+  await page
+    .getByRole('dialog')
+    .getByRole('textbox', { name: /answer/i })
+    .fill('Not in Frankfurt: Tokyo would wait.');
+  const toCopy = page.getByRole('textbox', { name: 'Text to copy' });
+  await expect(toCopy).toHaveValue(/Tokyo\+would/);
+  const link = await toCopy.inputValue();
+  await page.getByRole('dialog').getByRole('button', { name: 'Image', exact: true }).click();
+  const saving = page.waitForEvent('download');
+  await page.getByRole('dialog').getByRole('button', { name: 'Save SVG' }).click();
+  expect(readFileSync(await (await saving).path(), 'utf8')).toContain('With the leader in Frankfurt');
+
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(page.locator('.shared-answer')).toContainText(
+    /Where should the leader be\?.*Not in Frankfurt/s,
+  );
+  await expect(page.locator('.coast')).toBeVisible();
+  expect(await numbers(page)).toEqual(sent);
+});
+
+test('a number plays its run, Undo returns, and the tables lead to Markdown and an experiment', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto(`${stageOf('tie-breaker')}&at=300ms&panel=reads`);
+  const before = await numbers(page);
+  await page
+    .getByRole('row', { name: /^Frankfurt/ })
+    .getByRole('button')
+    .first()
+    .click();
+  await expect(page.getByRole('button', { name: /^Frankfurt, down/ })).toBeVisible({ timeout: 30_000 });
+  expect(await numbers(page)).toEqual(before);
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await expect(scenarioTitle(page)).toHaveText('Two sites and a tie-breaker');
+
+  await numbers(page);
+  await button(page, 'Copy as Markdown').click();
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toMatch(/^\| Dublin \| no outage \|/m);
+  await page.getByRole('link', { name: 'The whole distribution' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(
+    'How long does a failover take in these regions? 1,500 runs',
+  );
+});
+
+test('Timeouts says how long a failover takes, and follows each change', async ({ page }) => {
+  await page.goto(`${stageOf('around-the-world')}&at=900ms&panel=timeouts`);
+  await expect(page.locator('.failover')).toHaveText(
+    /^If Virginia is lost, no write commits for \d\.\d\ss \(worst of 20 runs: .*\)\.\s*$/,
+  );
+  await button(page, 'Default').click();
+  await expect(page.locator('.failover')).toContainText(
+    'The election timeout is too short for these distances.',
+  );
+  await expect(page.locator('.distance text')).toContainText(['95 ms']);
 });
 
 /** A write, a partition that cuts off the leader's region, and an election on the other side. */

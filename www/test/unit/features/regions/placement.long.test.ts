@@ -119,6 +119,12 @@ test('timeouts that are too short for the distances cause needless elections', (
   expect(warningOn(measured(questionOf(text)))).toMatch(/too short for these distances.*: [1-9]\d+\./);
 });
 
+test('a read that takes seconds still counts as answered', () => {
+  const regions = ['a1', 'b1', 'c1'].map((name) => ({ name, servers: 1, clients: 1 }));
+  const question = questionOf(newClusterText({ regions, roundTripUs: () => 2_000_000 }, []));
+  expect(finish(lossTrials(question.cluster, 'S1', ['S2'])).reads).toHaveLength(5);
+});
+
 test('each preset has numbers, and the modes that its system lacks are marked', () => {
   const { layout } = randomLayout(3);
   for (const { name, settings } of [...systemPresets().slice(0, 1), ...sample(systemPresets().slice(1), 6)]) {
