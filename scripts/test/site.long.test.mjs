@@ -157,7 +157,7 @@ test.each(['EMBEDDING', 'STEPS', 'CHEATSHEET', 'PUZZLES'])(
     const html = readFileSync(join(sites.published, `docs/${name.toLowerCase()}.html`), 'utf8');
     expect(html.match(/<raft-playground /g)).toHaveLength(texts.length);
     expect(html).not.toContain('pictures/recipe-');
-    const links = html.match(/<a class="edit"[^>]*>/g).join('');
+    const links = html.match(/<p class="figure-links">.*?<\/p>/g).join('');
     expect(await editedTexts(links)).toMatchObject(texts.map((text) => ({ text, isWhole: true })));
   },
 );

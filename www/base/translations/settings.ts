@@ -58,6 +58,7 @@ export const SETTING_LABELS = {
   never: '从不',
   auto: '自动',
   random: '随机',
+  nearest: '就近',
   unlimited: '不限',
   rule: '规则',
 };

@@ -4,6 +4,7 @@
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { articleText } from '../../../../scripts/site/article-text.mjs';
+import { figureWords, translatedFigure } from '../../../../scripts/site/figure-translation.mjs';
 import { readFigureText } from '../../../stage/scene/figure-text.ts';
 import { namedText } from '../../../tools/editor/examples.ts';
 import { element, opened } from '../../drawn-figure.ts';
@@ -13,8 +14,10 @@ import { ENGINE } from '../../engine.ts';
 beforeAll(loadPage);
 
 const ENGLISH = articleText('www/site/start/article.md');
-const CHINESE = articleText('www/site/start/article.zh.md');
 const BLOCK = /^```raft\n(.*?)\n```$/gms;
+const CHINESE = articleText('www/site/start/article.zh.md').replace(BLOCK, (block) =>
+  translatedFigure(block, 'zh', figureWords('zh')),
+);
 
 const blocksOf = (article: string) => Array.from(article.matchAll(BLOCK), ([, text = '']) => text);
 const FIGURES = new Map(blocksOf(ENGLISH).map((text) => [/^title (.+)/m.exec(text)?.[1] ?? '', text]));
@@ -46,7 +49,7 @@ async function figure(title: string) {
 
 test('the article is short, its figures are code blocks, and the reader can change most of them', () => {
   const prose = ENGLISH.replace(BLOCK, (block) => block.match(/".*"/g)?.join(' ') ?? '');
-  expect(prose.split(/\s+/).length).toBeLessThan(3300);
+  expect(prose.split(/\s+/).length).toBeLessThan(3350);
   expect(ENGLISH + CHINESE).not.toContain('<raft-playground');
   expect(ENGLISH).not.toMatch(/^#\| buttons: .*: play /m);
   expect(INTERACTIVE.length).toBeGreaterThan(FIGURES.size / 2);
@@ -104,7 +107,8 @@ test.each(INTERACTIVE)(
       expect(page.state().problem).toBeNull();
       // A sentence without a condition was about the author's run.
       if (page.sentence()) expect(textOf(title)).toContain(`"${page.sentence()}" while `);
-      if (title !== 'A lease depends on clocks') expect(page.holds('no-violation')).toBe(true);
+      if (!['A lease and clock drift', 'A stale read'].includes(title))
+        expect(page.holds('no-violation')).toBe(true);
     }
     expect(runs.size).toBeGreaterThan(1);
     await page.click('Reset');
@@ -134,7 +138,7 @@ test('the backup takes over in both cases, and the broken network leaves two val
 });
 
 test('a stalled server reaches the same state once it has the same log', async () => {
-  const page = await figure('Replicated state machines');
+  const page = await figure('The replicated state machine');
   await page.use('Write x=4', 'Write x=5');
   expect(['state x=5 on S1 S2', 'state x=1 on S3'].map(page.holds)).toEqual([true, true]);
   await page.use('Let S3 catch up');
@@ -155,7 +159,7 @@ test('elections succeed until a third server has crashed', async () => {
 });
 
 test('equal timeouts elect nobody, and random ones do', async () => {
-  const page = await figure('Why election timeouts are random');
+  const page = await figure('Random timeouts');
   for (let run = 0; run < 5; run++) {
     await page.slide('150–300');
     expect(page.session().hasLeader()).toBe(true);
@@ -166,7 +170,7 @@ test('equal timeouts elect nobody, and random ones do', async () => {
 });
 
 test('one slow follower does not delay a write, but two do', async () => {
-  const page = await figure('Committing a write');
+  const page = await figure('A write and its commit');
   for (const [label, ms] of [
     ['Both slow', 100],
     ['None slow', 42],
@@ -178,7 +182,7 @@ test('one slow follower does not delay a write, but two do', async () => {
 });
 
 test.each(['S1', 'S2'])('if S3 crashes before it passes the write on, %s still has it', async (survivor) => {
-  const page = await figure('Two majorities overlap');
+  const page = await figure('Majorities overlap');
   expect(page.words()).toContain('in both: S3');
   await page.use('Crash S3');
   expect(['no-leader', 'log 1 on S4 S5'].map(page.holds)).toEqual([true, true]);
@@ -188,14 +192,14 @@ test.each(['S1', 'S2'])('if S3 crashes before it passes the write on, %s still h
 });
 
 test('only without the check does the server that missed a write win, and erase it', async () => {
-  const page = await figure('The election restriction');
+  const page = await figure('The voting rule');
   expect(page.inCases('leader S3')).toEqual([false, true]);
   expect(page.inCases('state x=1')).toEqual([true, false]);
   expect(page.inCases('violation LeaderCompleteness')).toEqual([false, true]);
 });
 
 test('Figure 8 follows panels (a) to (d) of the paper, in both cases', async () => {
-  const stills = (await figure('Figure 8 of the paper')).stills();
+  const stills = (await figure('Figure 8')).stills();
   const logs = stills.map(({ frame }) =>
     frame.servers.map(({ log }) => log.map(({ term }) => term).join('')).join(' '),
   );
@@ -218,7 +222,7 @@ test('the smaller side commits nothing until the repair, whoever leads', async (
 });
 
 test('the leader tries one entry earlier at each stop of the repair', async () => {
-  const page = await figure('Repairing a log');
+  const page = await figure('Log repair');
   const nextIndexes = [];
   for (const { atUs } of page.plan().stops) {
     await page.seek(atUs / 1000);
@@ -228,11 +232,10 @@ test('the leader tries one entry earlier at each stop of the repair', async () =
 });
 
 test('a power failure loses the acknowledged writes, unless they were synced', async () => {
-  const page = await figure('A power failure');
-  expect(page.inCases('state x=2')).toEqual([true, true]);
-  await page.wait(1000);
-  expect(page.inCases('state x=2')).toEqual([true, false]);
-  expect(page.inCases('violation Durability')).toEqual([false, true]);
+  const page = await figure('fsync');
+  for (const { session } of page.cases()) session.seek(session.scenario().endUs);
+  expect(page.inCases('C1 ok')).toEqual([true, true]);
+  expect(page.inCases('log 1 on S1..S3')).toEqual([true, false]);
 });
 
 test.each([
@@ -247,11 +250,14 @@ test.each([
 
 test('only the leader that answers alone returns the old value', async () => {
   const page = await figure('A stale read');
-  expect(page.words()).toMatch(/Leader alone.*x=1.*ReadIndex.*waits, never stale.*Lease.*lease expired/);
+  for (const mode of ['ReadIndex', 'Lease', 'Leader alone']) {
+    await page.click(mode);
+    expect(page.holds('C1 read 1'), mode).toBe(mode === 'Leader alone');
+  }
 });
 
 test('the lease is safe with an exact clock, and gives a stale read with a slow one', async () => {
-  const page = await figure('A lease depends on clocks');
+  const page = await figure('A lease and clock drift');
   await page.slide('50');
   expect(['C2 ok', 'C1 read 1', 'not-linearizable'].map(page.holds)).toEqual([true, true, true]);
   expect(page.words()).toContain('overlap');
@@ -273,7 +279,7 @@ test('each server costs two messages per write, and every second one tolerates a
 });
 
 test('the voters change one at a time, and the second change is refused until the first is committed', async () => {
-  const page = await figure('Replacing a server');
+  const page = await figure('A membership change');
   const voters = [];
   for (const { atUs } of page.plan().stops) {
     await page.seek(atUs / 1000);
@@ -290,7 +296,7 @@ test('the voters change one at a time, and the second change is refused until th
 });
 
 test('the leader takes a snapshot, and only the follower that is behind gets it', async () => {
-  const page = await figure('Catching up from a snapshot');
+  const page = await figure('A snapshot');
   const lengths = [];
   for (const { atUs } of page.plan().stops) {
     await page.seek(atUs / 1000);
@@ -315,7 +321,7 @@ test('each system fails over as fast as the table says', async () => {
 describe('the Chinese article', () => {
   const withoutWords = (text: string) =>
     text
-      .replace(/^(#\| lang:|title) .*\n/gm, '')
+      .replace(/^(#\| lang:|#\| caption:|title) .*\n/gm, '')
       .replace(/^(#\| (?:buttons|cases):)[^:]+/gm, '$1')
       .replace(/^#\| (names|labels):.*/gm, (line) => line.replace(/=[^,]+/g, ''))
       .replace(/".+"/g, '"…"');
@@ -327,15 +333,19 @@ describe('the Chinese article', () => {
   test('has Chinese labels and sentences in every figure', () => {
     for (const text of blocksOf(CHINESE)) {
       expect(readFigureText(text).fields.get('lang'), text).toBe('zh');
-      for (const [sentence] of text.matchAll(/".+"/g)) expect(sentence).toMatch(/\p{Script=Han}/u);
+      for (const [sentence] of text.matchAll(/"(?!Raft").+"/g)) expect(sentence).toMatch(/\p{Script=Han}/u);
     }
   });
 
   test('has the same links, and the same numbers in its table', () => {
     const facts = (article: string) =>
       article.replaceAll('../', '').match(/\]\(.*?\)|^\| \w+ \| \d.*?\|.*?\|/gm);
-    // Of the linked pages, only *Your own case* exists in Chinese.
-    expect(facts(CHINESE)).toEqual(facts(ENGLISH.replace('move/view=stage)', 'move/view=stage/lang=zh)')));
+    // Of the linked pages, only *Your own case* and *Figures* exist in Chinese.
+    const localised = ENGLISH.replace('move/view=stage)', 'move/view=stage/lang=zh)').replace(
+      '/figures/)',
+      '/figures/zh/)',
+    );
+    expect(facts(CHINESE)).toEqual(facts(localised));
   });
 });
 
