@@ -8,18 +8,18 @@ import { gzipSync } from 'node:zlib';
  * The most that may be downloaded, with gzip. www/test/browser/downloads.spec.ts checks the published build.
  */
 export const BUDGETS = {
-  firstVisit: { requests: 5, bytes: 730_000 },
+  firstVisit: { requests: 5, bytes: 733_500 },
   /** A figure of the cluster and its logs, in English. */
-  plainCodeBlock: { requests: 4, bytes: 791_500 },
+  plainCodeBlock: { requests: 4, bytes: 797_000 },
   /** A figure of the cluster with a layer, such as the disks. */
-  layeredCodeBlock: { requests: 5, bytes: 797_800 },
+  layeredCodeBlock: { requests: 5, bytes: 803_400 },
   /** A story with panels. */
-  storyCodeBlock: { requests: 6, bytes: 828_000 },
+  storyCodeBlock: { requests: 6, bytes: 833_800 },
   /** Figures without a chart or a program. */
-  codeBlock: { requests: 10, bytes: 929_500 },
+  codeBlock: { requests: 10, bytes: 935_600 },
   /** The scripts of the stage's moves and messages, which load after the first visit. */
   flow: { requests: 5, bytes: 29_000 },
-  iframe: { requests: 9, bytes: 966_200 },
+  iframe: { requests: 9, bytes: 974_500 },
 };
 
 /** The files that other websites use or download. */

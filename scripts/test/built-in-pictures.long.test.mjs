@@ -21,7 +21,7 @@ const EXPERIMENTS = FILES.filter((file) => /^measure /m.test(textOf(file)));
 const help = execFileSync(RAFT, ['picture', '--help'], { encoding: 'utf8' });
 const VIEWS = /--view .*?possible values: (.*?)\]/s.exec(help)[1].split(', ');
 /** Each of these excludes another layer of its picture. */
-const ALONE = ['quorums', 'state'];
+const ALONE = ['quorums', 'state', 'shelves', 'map'];
 const WAYS = [
   ...VIEWS.map((view) => `--view=${view}`),
   ...Object.entries(PICTURES)
@@ -32,18 +32,22 @@ const WAYS = [
     ),
   '--show=cluster quorums',
   '--show=logs state',
+  '--show=logs shelves',
+  '--show=cluster map',
   '--show=timeline timers outages',
 ];
 
-/** Comparing reads needs Raft, and the table also needs reads. The timeline's layer `leases` needs stickiness. */
+/** Comparing reads needs Raft, and the table also needs reads. The timeline's layer `leases` needs stickiness, and the map regions. */
 function applies(way, file) {
   const text = textOf(file).replace(/^#.*|say ".*/gm, '');
   const isRaft = !/^protocol (?!raft)/m.test(text);
   if (way === '--view=reads') return isRaft && /^@.* (get|mixed)\b/m.test(text);
+  if (/ map$|=placement$/.test(way)) return /^region /m.test(text);
   if (/^--show=timeline.* leases/.test(way)) return isRaft && /^set stickiness on/m.test(text);
   return (
-    !/^--show=(compare|timeline|roles|flow|moves|analysis|sequence|cluster quorums|logs state)/.test(way) ||
-    isRaft
+    !/^--show=(compare|timeline|roles|flow|moves|analysis|sequence|cluster quorums|logs state|.* repair)/.test(
+      way,
+    ) || isRaft
   );
 }
 
@@ -52,7 +56,9 @@ function cases() {
   const waysOf = (file) => WAYS.filter((way) => applies(way, file));
   if (SWEEP) return [...charts, ...FILES.flatMap((file) => waysOf(file).map((way) => [file, way]))];
   const inTurn = (all, n) => all[n % all.length];
-  const short = FILES.filter((file) => file.startsWith('scenarios/broken/'));
+  const short = FILES.filter(
+    (file) => file.startsWith('scenarios/broken/') || file.endsWith('/three-zones.raft'),
+  );
   const fileFor = (way, n) =>
     inTurn(
       short.filter((file) => applies(way, file)),

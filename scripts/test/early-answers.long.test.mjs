@@ -13,7 +13,7 @@ test('only the requested answer is drawn, and all that its page loads is there',
   expect(await read('/questions/index.html')).toContain('href="pre-vote.html"');
   const page = await read('/questions/pre-vote.html');
   const folder = await folderWith('/questions/');
-  expect(readdirSync(`${folder}/questions/pictures`)).toEqual(['narrow', 'pre-vote.svg']);
+  expect(readdirSync(`${folder}/questions/pictures`)).toEqual(['frame', 'narrow', 'pre-vote.svg']);
 
   const needed = [...page.matchAll(/(?:stylesheet" href|module" src)="([^"]+)"/g)];
   expect(needed).toHaveLength(5);

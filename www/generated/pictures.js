@@ -47297,6 +47297,7 @@ ${[...lines, ...below].join("\n")}
 		never: "从不",
 		auto: "自动",
 		random: "随机",
+		nearest: "就近",
 		unlimited: "不限",
 		rule: "规则"
 	};

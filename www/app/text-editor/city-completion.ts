@@ -26,7 +26,7 @@ export async function cityCompletions({ state, pos }: CompletionContext): Promis
     !/^\s*region /m.test(text)
   )
     return null;
-  const { missingLatencies } = await import('../../features/regions/city-lines.ts');
+  const { missingLatencies } = await import('./city-lines.ts');
   const lines = missingLatencies(text);
   const option = {
     label: 'set latency between the cities',

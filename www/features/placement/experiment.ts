@@ -19,9 +19,8 @@ export function experimentText(question: Question): string {
   const timeouts = [0.5, 1, 2].map(
     (factor) => `${Math.round(factor * minUs)}us..${Math.round(factor * maxUs)}us`,
   );
-  const header = cluster.header.filter((line) => !/^set election-timeout \d/.test(line));
   const own = [`vary election-timeout ${timeouts.join(', ')}`, 'runs 500', 'measure leaderless'];
-  const { lines, readyUs } = startOf({ ...cluster, header }, leaderIn(question), own, TITLE);
+  const { lines, readyUs } = startOf(cluster, leaderIn(question), own, TITLE);
   return [
     ...lines,
     `@${readyUs}us crash ${failoverVictims(question).join(' ')}`,

@@ -114,7 +114,7 @@ test('Embed on the Chinese page copies the Chinese text', async ({ page }) => {
 test('a chart is copied as an SVG', async ({ page }) => {
   await page.goto('./?editor&export=embed#raft+1/chart=batching');
   await expect(page.getByRole('button', { name: 'Copy SVG' })).toBeEnabled();
-  expect(await copied(page, 'SVG')).toMatch(/^<svg .*>max-entries</s);
+  expect(await copied(page, 'SVG')).toMatch(/^<svg .*by max-entries</s);
 });
 
 freshTest('without JavaScript, each figure has its picture and its text', async ({ browser, baseURL }) => {

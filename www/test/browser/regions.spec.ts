@@ -12,6 +12,7 @@ import {
   freshTest,
   openEditor,
   openIntro,
+  openShareOptions,
   openText,
   rendered,
   sample,
@@ -62,6 +63,7 @@ test('three cities take six clicks, and a reload, a link, an image and an embed 
   await expect(toCopy).toHaveValue(/^http/);
   const link = await toCopy.inputValue();
   await dialog.getByRole('button', { name: 'Image', exact: true }).click();
+  await openShareOptions(page);
   const saving = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save SVG' }).click();
   const image = readFileSync(await (await saving).path(), 'utf8');
@@ -144,6 +146,7 @@ test('from the front page, a link with the tables and a conclusion takes thirtee
   await expect(toCopy).toHaveValue(/Tokyo\+would/);
   const link = await toCopy.inputValue();
   await page.getByRole('dialog').getByRole('button', { name: 'Image', exact: true }).click();
+  await openShareOptions(page);
   const saving = page.waitForEvent('download');
   await page.getByRole('dialog').getByRole('button', { name: 'Save SVG' }).click();
   expect(readFileSync(await (await saving).path(), 'utf8')).toContain('With the leader in Frankfurt');

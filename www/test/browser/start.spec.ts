@@ -13,7 +13,7 @@ import {
   test,
 } from './page.ts';
 
-const FIGURES = 19;
+const FIGURES = 20;
 const pictures = (page: Page) => page.locator('.figure-pictures:visible');
 const heights = (page: Page) =>
   page.locator('figure').evaluateAll((all) => all.map((one) => one.clientHeight));

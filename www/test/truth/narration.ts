@@ -135,9 +135,17 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     ({ settings }) =>
       settingValue(settings, 'election-timeout').minUs < 2 * settingValue(settings, 'latency').maxUs,
   ],
+  [
+    /^With (.+) down, /,
+    ({ regions = [], servers }, lost) =>
+      lost.split(/, | and /).every((name) => {
+        const members = regions.find((region) => region.name === name)?.members ?? [];
+        return members.length > 0 && servers.every(({ id, up }) => !up || !members.includes(id));
+      }),
+  ],
   [/^No server is running\./, ({ servers }) => servers.every(({ up }) => !up)],
   [
-    /^Only .+ (?:servers|new voters) (?:is|are) up: not a majority\.|^No side of the split has|^No server reaches a majority|^Nobody can be elected/,
+    /^(?:Only|With .+ down, only) .+ (?:servers|new voters) (?:is|are) up: not a majority\.|^No side of the split has|^No server reaches a majority|^Nobody can be elected/,
     (frame) =>
       frame.servers.every(({ id, up, configuration: { voters, outgoing } }) => {
         // A spare in no group reaches both sides, but it does not relay their votes.

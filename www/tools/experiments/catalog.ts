@@ -2,7 +2,7 @@
 
 import groups from 'virtual:topics/experiments';
 import type { TopicGroup } from '../../run/scenario/topics.ts';
-import { introduction } from './text.ts';
+import { introduction, titleIn } from './text.ts';
 
 export interface BuiltIn {
   /** The name in the page's address. */
@@ -32,7 +32,7 @@ export const BUILT_IN: readonly BuiltIn[] = EXPERIMENT_GROUPS.flatMap(({ items }
 
 /** The line `title` as a sentence. A changed copy of a built-in experiment has none, because its title may no longer be true. */
 export function ownTitle(text: string): string | null {
-  const [, title] = /^\s*title\s+(.+?)\s*$/m.exec(text) ?? [];
+  const title = titleIn(text);
   if (!title || BUILT_IN.some((one) => one.title === title)) return null;
   return /[.?!。？！]$/.test(title) ? title : `${title}.`;
 }

@@ -46,3 +46,5 @@ export function introduction(text: string): { readonly question: string; readonl
   const [, question = '', lookFor = comment] = /^(.*?\?)\s+(.*)$/s.exec(comment) ?? [];
   return { question, lookFor };
 }
+
+export const titleIn = (text: string): string | undefined => /^\s*title\s+(.+?)\s*$/m.exec(text)?.[1];

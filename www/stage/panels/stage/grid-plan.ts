@@ -45,7 +45,7 @@ export function planGrid(props: PageProps): GridPlan {
     ...outline,
     analysis,
     hasList,
-    view: viewOf(outline, hasList, viewModel.ui.regions !== undefined, state),
+    view: viewOf(outline, hasList, viewModel.ui.regions !== undefined && !isListOpen, state),
   };
 }
 
@@ -76,14 +76,15 @@ function detailOf(state: State): Detail | null {
 function viewOf(outline: Outline, hasList: boolean, hasMap: boolean, state: State): GridPlan['view'] {
   const { arrangement, isCompact, detail, hasColumn } = outline;
   if (detail === 'reads' || (detail === 'messages' && arrangement !== 'wide')) return null;
-  // A map has taken the room of the logs, which stand in the column's place.
-  if (!isCompact) return arrangement === 'wide' && hasMap && (hasColumn || detail !== null) ? null : 'logs';
+  // A card leaves in view the entries that it points at.
+  const { selection } = state.scene;
+  const pointsAtEntries = selection?.type === 'entry' || selection?.type === 'message';
+  // Beside a map, a card or a panel takes the place of the logs, so that the map need not move.
+  const keepsMap = arrangement === 'wide' && hasMap && detail !== null && !pointsAtEntries;
+  if (!isCompact) return keepsMap ? null : 'logs';
   if (hasList) return 'list';
   if (hasColumn) return 'analysis';
   if (detail === null) return drawerOf(state) === 'none' ? 'logs' : 'drawer';
   if (detail !== 'card') return null;
-  // A card leaves in view the entries that it points at.
-  const { selection } = state.scene;
-  const pointsAtEntries = selection?.type === 'entry' || selection?.type === 'message';
   return pointsAtEntries || arrangement === 'sideways' ? 'logs' : null;
 }

@@ -22,9 +22,9 @@ const CHINESE = { translations: LABELS };
 /** Some scenarios only repeat themselves after this time. */
 const LONGEST_US = 3_000_000;
 
-/** Commands, values, the names of rules, and the terms that Chinese keeps. */
+/** Commands, values, the names of rules and regions, and the terms that Chinese keeps. */
 const KEPT =
-  /“.*?”|\w+=\w+|(get|del) \w+|规则 [a-z-]+|no-op|\b(old|new|ms|Raft|Leader|Candidate|Learner|RequestVote|AppendEntries|PreVote|TimeoutNow|ReadIndex)\b/g;
+  /“.*?”|\w+=\w+|(get|del) \w+|规则 [a-z-]+|在[a-z-]+整体|no-op|\b(old|new|ms|Raft|Leader|Candidate|Learner|RequestVote|AppendEntries|PreVote|TimeoutNow|ReadIndex)\b/g;
 
 const withEnglish = (captions: readonly Caption[]): string[] =>
   captions.map((one) => captionText(CHINESE, one)).filter((text) => /[a-z]{2}/i.test(text.replace(KEPT, '')));

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { COMMANDS, LINES } from '../../../generated/language.ts';
 
 /** Completion has tables of the words, and an experiment is folded before the engine has loaded. */
-const EDITORS = /^(app\/text-editor\/(grammar|puzzle-words)\.ts|tools\/experiments\/text\.ts)/;
+const EDITORS = /^(app\/text-editor\/(grammar|puzzle-words|city-\w+)\.ts|tools\/experiments\/text\.ts)/;
 
 const SOURCES = readdirSync('www', { recursive: true, encoding: 'utf8' })
   .map((path) => path.replaceAll('\\', '/'))

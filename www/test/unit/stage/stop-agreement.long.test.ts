@@ -193,9 +193,11 @@ async function visitStops(text: string): Promise<void> {
 // The opening has no stops.
 const BUILT_IN = [
   ...sample(
-    scenarioTexts().filter(({ name }) => name !== OPENING),
+    scenarioTexts().filter(({ name }) => name !== OPENING && name !== 'split-vote'),
     2,
   ),
+  // No other run has a tie.
+  ...scenarioTexts().filter(({ name }) => name === 'split-vote'),
   ...sample(brokenScenarioTexts(), 18),
 ];
 

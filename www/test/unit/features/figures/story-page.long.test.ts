@@ -82,7 +82,7 @@ test.each(sample(ANSWERS, 60))(
 
     const post = await embedded(page.querySelector('#story')?.textContent ?? '');
     expect(told(post.root)).toEqual(expected);
-    expect(post.root.querySelector('.story-origin a')?.getAttribute('href')).toContain(
+    expect(post.root.querySelector('.story-credit a')?.getAttribute('href')).toContain(
       `/${answer.slug}.html`,
     );
 

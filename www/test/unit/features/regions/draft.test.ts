@@ -1,10 +1,10 @@
 // What the form makes of the names and round trips that users enter.
 
 import { beforeAll, expect, test } from 'vitest';
+import { missingLatencies } from '../../../../app/text-editor/city-lines.ts';
 import { parseScenario } from '../../../../base/engine/engine.ts';
 import { CITIES, roundTripMs } from '../../../../diagrams/regions/cities.ts';
 import { croppedMap } from '../../../../diagrams/regions/map.ts';
-import { missingLatencies } from '../../../../features/regions/city-lines.ts';
 import { type Draft, layoutOf, mistakesIn } from '../../../../features/regions/draft.ts';
 import { pairsOf } from '../../../../features/regions/layout-text.ts';
 import { newClusterText } from '../../../../features/regions/new-cluster.ts';

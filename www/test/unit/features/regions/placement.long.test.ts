@@ -120,7 +120,7 @@ test('timeouts that are too short for the distances cause needless elections', (
 });
 
 test('a read that takes seconds still counts as answered', () => {
-  const regions = ['a1', 'b1', 'c1'].map((name) => ({ name, servers: 1, clients: 1 }));
+  const regions = ['west', 'north', 'east'].map((name) => ({ name, servers: 1, clients: 1 }));
   const question = questionOf(newClusterText({ regions, roundTripUs: () => 2_000_000 }, []));
   expect(finish(lossTrials(question.cluster, 'S1', ['S2'])).reads).toHaveLength(5);
 });

@@ -90,9 +90,13 @@ test('a link leads with the move that the sender is looking at, also among moves
 test.each([
   ['timers have run', () => visit(TIMED)],
   ['time waits', () => played('servers 3', 'crash S1')],
-])('if %s, each tab has the same eight controls', async (_, open) => {
+])('if %s, the tabs differ only in what they copy', async (_, open) => {
   const page = await openShare(await open());
-  for (const [tab, copy] of Object.entries({ Link: 'Copy link', Image: 'Copy image', Embed: 'Copy HTML' })) {
+  for (const [tab, copy] of Object.entries({
+    Link: ['Copy link'],
+    Image: ['Copy image'],
+    Embed: ['Copy HTML', 'Copy iframe', 'Copy Markdown'],
+  })) {
     await page.click(tab, '.share');
     const controls = page.root.querySelectorAll(
       '.share :is(button, a, input, select, textarea):not(.folded)',
@@ -101,7 +105,7 @@ test.each([
       controls,
       (one) => (one.getAttribute('aria-label') ?? one.textContent).trim() || one.localName,
     );
-    expect(names).toEqual(['Close', 'Link', 'Image', 'Embed', 'input', 'textarea', copy, 'Options']);
+    expect(names).toEqual(['Close', 'Link', 'Image', 'Embed', 'input', 'textarea', ...copy, 'Options']);
   }
 });
 

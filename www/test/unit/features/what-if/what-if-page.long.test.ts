@@ -22,7 +22,7 @@ async function figure(attributes: string, text = STORY) {
 
 test.each([
   ['', 1],
-  ['story', 2],
+  ['story', 1],
   ['story hide="what-if"', 0],
   ['story controls="none"', 0],
   ['buttons="Heal: heal"', 0],
@@ -38,7 +38,7 @@ test('the reader’s panels show what the story hides, in its language', async (
   await page.click('A 宕机');
   await page.click('继续运行');
   await page.click('更多…');
-  expect(page.texts('.added .story-number')).toEqual(['2']);
+  expect(page.texts('.added .story-number')).toEqual(['3']);
   expect(page.texts('.added .figure-servers button')).toHaveLength(3);
   expect(
     page

@@ -1,7 +1,7 @@
 // The lines that the editor offers for a scenario whose regions are known cities.
 
 import { roundTripMs } from '../../diagrams/regions/cities.ts';
-import { latencyLine, pairsOf } from './layout-text.ts';
+import { latencyLine, pairsOf } from '../../features/regions/layout-text.ts';
 
 /** A `set latency` line for each pair of cities that the text has none for. */
 export function missingLatencies(text: string): string[] {
