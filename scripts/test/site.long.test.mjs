@@ -158,7 +158,9 @@ test.each(['EMBEDDING', 'STEPS', 'CHEATSHEET', 'PUZZLES'])(
     expect(html.match(/<raft-playground /g)).toHaveLength(texts.length);
     expect(html).not.toContain('pictures/recipe-');
     const links = html.match(/<p class="figure-links">.*?<\/p>/g).join('');
-    expect(await editedTexts(links)).toMatchObject(texts.map((text) => ({ text, isWhole: true })));
+    expect(await editedTexts(links)).toMatchObject(
+      texts.map((text) => ({ text: expect.stringContaining(text.trimEnd()), isWhole: true })),
+    );
   },
 );
 

@@ -32,6 +32,7 @@ export {
   commandText,
   editScenario,
   formatScenario,
+  linkOf,
   parseCommands,
   parseScenario,
   parseValue,

@@ -1,5 +1,6 @@
 // The link to *Experiments* for a placement: many failovers after the loss of the leader's region, with three election timeouts.
 
+import { linkOf } from '../../base/engine/engine.ts';
 import { settingValue } from '../../base/engine/settings.ts';
 import { startOf } from './idle-cluster.ts';
 import { leavesMajority } from './loss-trials.ts';
@@ -30,4 +31,4 @@ export function experimentText(question: Question): string {
 }
 
 export const experimentLink = (question: Question, website: string): string =>
-  `${website}?experiments#${experimentText(question).trim().replace(/^@/gm, '').split('\n').map(encodeURIComponent).join('/')}`;
+  `${website}?experiments#${linkOf(experimentText(question))}`;

@@ -23,7 +23,6 @@ export function shareAnswer(source: HTMLElement, story: EncodedRun): void {
     return withAddress(await response.text(), home);
   }
   const ownPage = new URL(`${slug}.html`, location.href).href;
-  const link: Snippet = { title, scene: { story: true }, url: null, ...answerLink(ownPage) };
 
   function embedded(choices: Partial<EmbedChoices>): Snippet {
     const { isStrip = false, hasHeading = false } = choices;
@@ -52,7 +51,7 @@ export function shareAnswer(source: HTMLElement, story: EncodedRun): void {
     image,
     frameImage: () => image('frame'),
     snippet: async (isEmbedded: boolean, _: boolean, choices: Partial<EmbedChoices> = {}) =>
-      isEmbedded ? embedded(choices) : link,
+      isEmbedded ? embedded(choices) : { ...embedded({ isStrip: true }), ...answerLink(ownPage) },
   };
   openShare(shareableStory([version], home));
 }

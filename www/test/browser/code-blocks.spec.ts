@@ -348,8 +348,9 @@ test('an Arabic caption runs from right to left, although it begins with a Latin
 freshTest('the result of a move stays below the page’s sticky header', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const header = '<header style="position:sticky;top:0;height:96px;z-index:9">Site</header>';
-  await openPost(page, `${header}${block('one', `#| story: true\n${FAILOVER}`)}<p style="height:900px">`);
-  await page.getByRole('button', { name: 'What if…?' }).nth(1).click();
+  const story = '#| story: true\nservers A B C\nleader A\nput x=1 to B';
+  await openPost(page, `${header}${block('one', story)}<p style="height:900px">`);
+  await page.getByRole('button', { name: 'What if…?' }).click();
   for (const name of ['A crashes', 'Let it run']) await page.getByRole('button', { name }).first().click();
   const caption = page.locator('.variation figcaption', { hasText: 'B leads term 2' });
   await expect(caption).toBeInViewport();

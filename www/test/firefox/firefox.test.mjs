@@ -404,3 +404,21 @@ async function inBrowser(kind, address, steps) {
     await browser.close();
   }
 }
+
+test('a link has the same tables for regions in both browsers', {
+  skip: FIREFOX.skip || CHROMIUM.skip || SLOW,
+  timeout: 240_000,
+}, async () => {
+  const server = await serve(SITE, '0', strict);
+  const link = `${server.address}?scenario=around-the-world&view=stage&at=900ms&panel=reads`;
+  const readTables = () => {
+    const root = document.querySelector('raft-playground')?.shadowRoot;
+    return root?.querySelector('.placement-tables[aria-busy=false]')?.textContent;
+  };
+  const tablesIn = (kind) =>
+    inBrowser(kind, link, async (app) => (await until(app.page, readTables)).jsonValue());
+  const tables = await tablesIn(CHROMIUM);
+  assert.match(tables, /172\sms/);
+  assert.equal(await tablesIn(FIREFOX), tables);
+  server.close();
+});
