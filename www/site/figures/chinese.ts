@@ -87,8 +87,7 @@ export const FIGURE_LABELS: Readonly<Record<string, string>> = {
 
   // Partitions
   'A partition': '网络分区',
-  'Both sides can have a leader, but only the majority commits.':
-    '两侧都可能有 Leader，但只有多数派能够提交。',
+  'Two leaders, but only the majority commits.': '两侧都可能有 Leader，但只有多数派能够提交。',
   'Bob’s x=2 is committed. Ann’s x=1 has no majority, so she waits.':
     '小明的 x=2 已提交。小红的 x=1 凑不齐多数派，她只能等待。',
   'Repair network': '恢复',
@@ -197,8 +196,7 @@ export const FIGURE_LABELS: Readonly<Record<string, string>> = {
   'Entry 3 is committed. Now the next change may begin.': '条目 3 已提交，现在可以开始下一次变更了。',
   'Entry 4 removes S1, which can now be switched off.': '条目 4 移除了 S1，它可以关机了。',
   'The cost of more servers': '增加节点的代价',
-  'More servers tolerate more failures, but every write takes more messages.':
-    '节点越多，能容忍的故障越多，但每次写入所需的消息也越多。',
+  'More fault tolerance costs more messages.': '节点越多，能容忍的故障越多，但每次写入所需的消息也越多。',
   append: '追加',
   Batching: '批处理',
   'Eight writes arrive at once. Larger batches finish them in fewer round trips.':
