@@ -69,7 +69,8 @@ export function bundleNotices(modules) {
     } else if (file.endsWith('.wasm'))
       throw new Error(`scripts/site/notices.mjs does not know what ${file} contains.`);
     else if (file.endsWith('/generated/program-reader.js')) packages.add('node_modules/acorn');
-    else if (file.endsWith('/generated/coasts.ts')) notices.push(COASTS, notice('world-atlas', 'ISC', 'node_modules/world-atlas'));
+    else if (file.endsWith('/generated/coasts.ts'))
+      notices.push(COASTS, notice('world-atlas', 'ISC', 'node_modules/world-atlas'));
     else if (file.endsWith('/regions/cities.ts')) notices.push(ROUND_TRIPS);
     else if (folder) packages.add(folder);
   }

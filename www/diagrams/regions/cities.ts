@@ -16,7 +16,13 @@ export interface City {
   readonly eastwards: readonly number[];
 }
 
-const city = (name: string, title: string, longitude: number, latitude: number, eastwards: number[]): City => ({
+const city = (
+  name: string,
+  title: string,
+  longitude: number,
+  latitude: number,
+  eastwards: number[],
+): City => ({
   name,
   title,
   longitude,
@@ -52,6 +58,8 @@ export const cityNamed = (name: string): City | undefined => CITIES.find((one) =
 
 /** In ms; `undefined` unless these are two known cities. */
 export function roundTripMs(one: string, other: string): number | undefined {
-  const [west = -1, east = -1] = [one, other].map((name) => CITIES.findIndex((city) => city.name === name)).sort((a, b) => a - b);
+  const [west = -1, east = -1] = [one, other]
+    .map((name) => CITIES.findIndex((city) => city.name === name))
+    .sort((a, b) => a - b);
   return CITIES[west]?.eastwards[east - west - 1];
 }
