@@ -8,7 +8,7 @@ import { Stop } from '../tasks/shell.mjs';
 import { figureText } from './article-text.mjs';
 
 /** @import { TopicFile } from '../../www/run/scenario/answer-file.mjs' */
-/** @import { EveningItem, TopicGroup } from '../../www/run/scenario/topics.ts' */
+/** @import { Chapter, EveningItem, TopicGroup } from '../../www/run/scenario/topics.ts' */
 
 export const TABLE = 'topics/order';
 const ARTICLE = 'www/site/start/article.md';
@@ -25,7 +25,7 @@ const FILES = {
   experiment: ['scenarios/experiments/NAME.raft'],
 };
 /** @type {Record<string, string[]>} The words that can end a line, and the kinds that take them. */
-const MARKS = { unlisted: ['section', 'puzzle', 'scenario'], evening: ['lesson', 'puzzle'] };
+const MARKS = { unlisted: ['section', 'puzzle', 'scenario'], evening: ['lesson', 'puzzle', 'rule'] };
 /** The same for all puzzles, because an estimate for each would hint at its solution. */
 const PUZZLE_MINUTES = 3;
 
@@ -205,13 +205,15 @@ export const puzzleGroups = () =>
 /**
  * The chapters of *Raft in one evening*: the topics that have lines with `evening`.
  *
- * @returns {TopicGroup<EveningItem>[]}
+ * @returns {Chapter[]}
  */
 export function eveningChapters() {
   const chapters = [];
-  for (const { slug, title, rows, question, point } of readTopics()) {
-    const items = rows
-      .filter(({ isInEvening }) => isInEvening)
+  for (const { slug, title, chapter, rows, question, point } of readTopics()) {
+    const marked = rows.filter(({ isInEvening }) => isInEvening);
+    const rules = marked.filter(({ kind }) => kind === 'rule').map(({ name }) => name);
+    const items = marked
+      .filter(({ kind }) => kind !== 'rule')
       .map((row) => ({
         kind: /** @type {EveningItem['kind']} */ (row.kind),
         name: row.name,
@@ -224,7 +226,7 @@ export function eveningChapters() {
       );
     if (!question || !point)
       throw new Stop(`topics/${slug}.md: a chapter of the evening needs the fields "question" and "point".`);
-    chapters.push({ slug, title, items });
+    chapters.push({ slug, title: chapter || title, items, rules });
   }
   return chapters;
 }

@@ -119,13 +119,15 @@ async function writeEdition(site, answers, drawer, options, edition) {
   await writePage('index.html', {
     title: t('Raft in one evening'),
     description: t(
-      'Learn Raft in seven chapters, from the replicated log to Figure 8. Each is a lesson on a live cluster, followed by puzzles.',
+      'Learn Raft in nine chapters, from the replicated log to Figure 8. Each is a lesson on a live cluster, followed by puzzles.',
     ),
     body: learnHtml(course, edition),
   });
   await writePage('one-page.html', {
     title: t('Raft on one page'),
-    description: t('The seven ideas of Raft, each with a picture.'),
+    description: t(
+      'The nine ideas of Raft, each with a picture, and the five properties that they guarantee.',
+    ),
     body: summaryHtml(course, edition),
   });
   return stills;

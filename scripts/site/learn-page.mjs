@@ -45,7 +45,7 @@ export function learnHtml(course, edition) {
     );
   return `<main class="learn">
 <h1>${t('Raft in one evening')}</h1>
-<p class="lead">${t('Seven chapters, each a lesson and its puzzles.')}
+<p class="lead">${t('Nine chapters, each a lesson and its puzzles.')}
 <span data-when="new">${t('They take about # minutes.', minutes)}</span>
 <span data-when="begun" hidden>${t('You have about # minutes to go.', '<span data-minutes-left></span>')}</span></p>
 <p class="to-article">${t('Prefer to read? # takes 20 minutes.', link(article, t('How Raft works')))}</p>
@@ -85,7 +85,7 @@ function cardsOf(course, { t, up }) {
       cards.set(`${item.kind}/${item.name}`, card(place, titleOf(course, item), text, button, still));
     }
   const toSummary = `<a class="button primary" href="one-page.html">${t('Continue')}</a>`;
-  const about = 'The seven ideas of Raft, each with a picture.';
+  const about = 'The nine ideas of Raft, each with a picture, and the five properties that they guarantee.';
   return cards.set(
     'summary',
     card(t('The end of the evening'), 'Raft on one page', about, toSummary, undefined),
@@ -119,6 +119,46 @@ const progressFile = ({ t }) => `<section class="progress-file" hidden>
 <span class="failed" data-outcome="unstored" hidden>${t('The browser could not store the progress in this file. Nothing has changed.')}</span></p>
 </section>`;
 
+/** The properties of the paper's Figure 3: each name, what it says, and the rule that gives it. */
+const PROPERTIES = /** @type {const} */ ([
+  [
+    'Election Safety',
+    'A term has at most one leader.',
+    'A server votes once per term, and keeps its term and vote on disk. The winner needs a majority.',
+  ],
+  [
+    'Leader Append-Only',
+    'A leader never removes or changes its own entries.',
+    'Entries flow only from the leader to its followers.',
+  ],
+  [
+    'Log Matching',
+    'If two logs have an entry with the same index and term, they are identical up to that entry.',
+    'A leader creates at most one entry at each index. A follower accepts entries only if the one before them matches.',
+  ],
+  [
+    'Leader Completeness',
+    'A committed entry is in the log of every leader of a later term.',
+    'Voters refuse a candidate whose log is behind. A leader counts copies only for entries of its own term.',
+  ],
+  [
+    'State Machine Safety',
+    'No two servers apply different entries at the same index.',
+    'Servers apply only committed entries, in order. Leader Completeness keeps those entries in place.',
+  ],
+]);
+
+/** @type {(edition: Edition) => string} */
+function guarantees({ t }) {
+  const rows = PROPERTIES.map(
+    ([name, meaning, rule]) =>
+      `<tr><th scope="row"><b>${t(name)}</b> ${t(meaning)}</th><td>${t(rule)}</td></tr>`,
+  );
+  return `<section class="guarantees"><h2>${t('What Raft guarantees')}</h2>
+<table><thead><tr><th scope="col">${t('Property, from Figure 3 of the paper')}</th><th scope="col">${t('The rule that gives it')}</th></tr></thead>
+<tbody>${rows.join('\n')}</tbody></table></section>`;
+}
+
 /** @type {(course: Course, edition: Edition) => string} */
 export function summaryHtml(course, edition) {
   const { t, up, lang } = edition;
@@ -133,6 +173,7 @@ export function summaryHtml(course, edition) {
   return `<main class="summary">
 <h1>${t('Raft on one page')}</h1>
 <ol>${points.join('\n')}</ol>
+${guarantees(edition)}
 <section class="challenge"><h2>${t('A puzzle for a colleague')}</h2>
 <p><a href="${url}" data-puzzle-link><b>${escaped(t(title))}</b></a><br />${escaped(t(task))}</p>
 <p><code class="address" hidden></code></p>

@@ -25,7 +25,7 @@ test.each([
   'lesson 12-leases',
   'puzzle one-crash',
   'answer terms',
-  'rule one-vote',
+  'rule election-majority',
   'scenario leader-crash',
   'experiment fsync',
 ])('without the line "%s", the message says what to add', (line) => {

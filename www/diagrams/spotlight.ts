@@ -40,8 +40,6 @@ export interface Spotlight {
   readonly hasHeartbeats?: boolean;
   /** Whether the sentence names an entry by its index. */
   readonly hasIndexes?: boolean;
-  /** The layer `disks` tells the process from the page cache. */
-  readonly hasPageCache?: boolean;
   /** Logs and rows of servers stay in the order of their numbers, as far as a partition allows. */
   readonly keepsOrder?: boolean;
   /** What the layers `arrows` and `quorums` draw. */

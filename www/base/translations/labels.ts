@@ -157,6 +157,7 @@ const CHINESE = {
   heartbeat: '心跳',
   '# entries': '# 个条目',
   entries: '条目',
+  message: '消息',
   reply: '回复',
   request: '请求',
   vote: '投票',

@@ -133,8 +133,8 @@ export const WHAT_IF_LABELS = {
 
   // The moves of a puzzle.
   'only #': '仅限 #',
-  'If its term is too low to win, it runs again in a higher one.':
-    '如果只是因为任期太低而落选，它会用更高的任期再次参选。',
+  'If they have already voted in its term, or have a later one, it tries again in a new term.':
+    '如果它们在该任期已经投过票，或者已进入更高的任期，它会在新的任期再试一次。',
   'If that commits the write, it tells them.': '如果写入因此提交，它也会通知这些节点。',
   'It sends them the entries that they lack. If that commits an entry, it tells them.':
     '它会发送这些节点缺少的条目。如果条目因此提交，也会通知它们。',

@@ -51,23 +51,18 @@ export const DISKS: ClusterLayer = {
       width: Math.min(LEGEND_WIDTH, left - 1),
       height: HEIGHT,
     }));
-    // The circle stands for the process.
-    const processTop = -below - STORE.height / 2;
-    const ofProcesses = ui.spotlight?.hasPageCache
-      ? legends.map((box) => ({ ...box, y: box.y + processTop, height: STORE.height }))
-      : [];
     return {
-      boxes: [...boxes, ...legends, ...ofProcesses],
+      boxes: [...boxes, ...legends],
       draw: () => [
-        ...legends.map((box) => legend(box, processTop, ui)),
+        ...legends.map((box) => legend(box, ui)),
         ...frame.servers.map((s, i) => stores(s, boxes[i] as Box, ui)),
       ],
     };
   },
 };
 
-function legend(box: Box, processTop: number, ui: Styled): TemplateResult {
-  const size = ui.spotlight?.hasPageCache || box.width < LEGEND_WIDTH ? NOTE_SIZE : 12;
+function legend(box: Box, ui: Styled): TemplateResult {
+  const size = box.width < LEGEND_WIDTH ? NOTE_SIZE : 12;
   const item = (title: string, note: string, top: number) => {
     const lines = wrapped(note, box.width - 2, NOTE_SIZE).slice(0, 3);
     const y = top + STORE.height / 2 - 6.5 * lines.length;
@@ -81,10 +76,7 @@ function legend(box: Box, processTop: number, ui: Styled): TemplateResult {
       lines.map((line, i) => label(line, { x: 0, y: y + 14 + 12 * i }, NOTE_SIZE, 'note')),
     ];
   };
-  const withoutPower = labelOf(ui, 'lost without power');
-  const volatile = ui.spotlight?.hasPageCache
-    ? [item('process', 'lost in a crash', processTop), item('page cache', withoutPower, 0)]
-    : item(labelOf(ui, 'memory'), withoutPower, 0);
+  const volatile = item(labelOf(ui, 'memory'), labelOf(ui, 'lost without power'), 0);
   return svg`<g class="stores-legend" aria-hidden="true" transform=${translate(box)}>
     ${volatile}${item(labelOf(ui, 'disk'), labelOf(ui, 'survives'), DISK_TOP)}</g>`;
 }
@@ -92,14 +84,12 @@ function legend(box: Box, processTop: number, ui: Styled): TemplateResult {
 function stores(s: ServerFrame, box: Box, ui: Styled): TemplateResult {
   const isSyncing = s.lastIndex > s.syncedIndex || s.unsynced > 0;
   // The page cache outlives a crashed process, but not a power failure.
-  const isCache = ui.spotlight?.hasPageCache;
-  const hasMemory = s.up || (!s.unpowered && (isSyncing || isCache));
-  const last = isCache ? s.writtenIndex : s.lastIndex;
-  const inMemory = hasMemory ? last : 0;
+  const hasMemory = s.up || (!s.unpowered && isSyncing);
+  const inMemory = hasMemory ? s.lastIndex : 0;
   const store = (kind: string, y: number, content: unknown) =>
     svg`<g transform="translate(0 ${y})"><rect class=${kind} width=${STORE.width} height=${STORE.height} rx="7" />${content}</g>`;
   return svg`<g class="stores" role="img" transform=${translate(box)}
-      aria-label="Entries of ${nameOf(ui, s.id)}: ${inMemory} in ${isCache ? 'the page cache' : 'memory'}, ${s.syncedIndex} on disk">
+      aria-label="Entries of ${nameOf(ui, s.id)}: ${inMemory} in memory, ${s.syncedIndex} on disk">
     ${store(classes('volatile', !hasMemory && 'wiped'), 0, hasMemory ? contents(s, inMemory, s, ui) : nothing)}
     ${label(fitted([`↓ ${labelOf(ui, 'fsync')}`], STORE.width, NOTE_SIZE, true), { x: STORE.width / 2, y: DISK_TOP - 9 }, NOTE_SIZE, isSyncing && s.up ? 'syncing' : 'note')}
     ${store('durable', DISK_TOP, contents(s, s.syncedIndex, s.onDisk ?? s, ui))}</g>`;

@@ -14,7 +14,6 @@ import { FONT_SIZE, type LogAside, type LogLayer } from './rows.ts';
 export const SHELVES_ROW = 68;
 /** The space between two servers. */
 const SPACE = 10;
-const LABEL_WIDTH = 54;
 
 const shelfHeight = ({ row }: LogGrid): number => (row - SPACE) / 2;
 const shelfTop = (isDisk: boolean, grid: LogGrid): number => SPACE / 2 + (isDisk ? shelfHeight(grid) : 0);
@@ -46,25 +45,36 @@ const ON_SHELVES: LogLayer = {
   },
 };
 
-export const SHELVES: LogAside = {
-  entries: ON_SHELVES,
-  width: () => LABEL_WIDTH,
-  lowestRow: () => SHELVES_ROW,
-  draw(server, left, width, { grid, ui }) {
-    const height = shelfHeight(grid);
-    const x = grid.left - 2;
-    const shelf = (isDisk: boolean, text: string) => {
-      const y = shelfTop(isDisk, grid);
-      return svg`<g class=${classes('shelf', isDisk ? 'of-disk' : 'of-memory', !isDisk && server.unpowered && 'unpowered')}>
+function shelves(labelWidth: number, diskText: (server: ServerFrame, ui: Styled) => string): LogAside {
+  return {
+    entries: ON_SHELVES,
+    width: () => labelWidth,
+    lowestRow: () => SHELVES_ROW,
+    draw(server, left, width, { grid, ui }) {
+      const height = shelfHeight(grid);
+      const x = grid.left - 2;
+      const shelf = (isDisk: boolean, text: string) => {
+        const y = shelfTop(isDisk, grid);
+        return svg`<g class=${classes('shelf', isDisk ? 'of-disk' : 'of-memory', !isDisk && server.unpowered && 'unpowered')}>
         <rect x=${round(x)} y=${round(y)} width=${round(left + width - x)} height=${round(height)} rx="4" />
         ${label(text, { x: left + width - 4, y: y + height / 2 }, FONT_SIZE, 'soft end')}</g>`;
-    };
-    return [
-      shelf(false, labelOf(ui, server.unpowered ? 'no power' : 'memory')),
-      shelf(true, labelOf(ui, 'disk')),
-    ];
-  },
-};
+      };
+      return [
+        shelf(false, labelOf(ui, server.unpowered ? 'no power' : 'memory')),
+        shelf(true, diskText(server, ui)),
+      ];
+    },
+  };
+}
+
+export const SHELVES = shelves(54, (_, ui) => labelOf(ui, 'disk'));
+
+/** For a lesson, which also teaches that the term and the vote are on disk. */
+export const SHELVES_WITH_VOTES = shelves(140, (server, ui) => {
+  const { term, votedFor } = server.onDisk ?? server;
+  const vote = votedFor ? `, ${labelOf(ui, 'vote')} ${nameOf(ui, votedFor)}` : '';
+  return labelOf(ui, '#: #', labelOf(ui, 'disk'), labelOf(ui, 'term #', term) + vote);
+});
 
 /** The entries that a power failure would erase. */
 export function spokenShelves(servers: readonly ServerFrame[], ui: Styled): string[] {

@@ -1,6 +1,5 @@
 // *It cannot be done*: the rules among which the reader chooses, and whether their choice is right.
 
-import chapters from 'virtual:topics/evening';
 import groups from 'virtual:topics/rules';
 import { parseScenario } from '../../base/engine/engine.ts';
 import { timedSettings } from '../../base/engine/scenario.ts';
@@ -59,14 +58,13 @@ const GENERAL: readonly Rule[] = [
   'truncate-on-conflict',
 ];
 
-/** The evening offers these only as the right answer, because most of its puzzles come before they are taught. */
-const rulesOfLastChapter = (): readonly string[] =>
-  groups.find(({ slug }) => slug === chapters.at(-1)?.slug)?.items ?? [];
-
-/** The choice follows from the allowed moves, so it looks the same whether or not the puzzle is impossible. */
+/**
+ * The choice follows from the allowed moves, so it looks the same whether or not the puzzle is impossible. In the evening, it has only
+ * rules that were `taught`.
+ */
 export function ruleChoices(
   { allowed, position, impossible, fields }: Puzzle,
-  isOnEvening = false,
+  taught?: readonly string[],
 ): RuleChoice[] {
   // A puzzle without its solution does not know the right rule, so any shorter list could lack it.
   if (impossible === null && fields.solve === null) return allRules();
@@ -76,10 +74,10 @@ export function ruleChoices(
   const topical = TOPICS.flatMap(([kind, ...rules]) =>
     allowed.some((one) => one.kind === kind) ? rules : [],
   );
-  const untaught = isOnEvening ? rulesOfLastChapter() : [];
-  const chosen = [...new Set([...topical, ...GENERAL])]
-    .filter((rule) => !off.includes(rule) && !untaught.includes(rule))
-    .slice(0, CHOICES);
+  const candidates = taught
+    ? [...topical.filter((rule) => taught.includes(rule)), ...taught]
+    : [...topical, ...GENERAL];
+  const chosen = [...new Set(candidates)].filter((rule) => !off.includes(rule)).slice(0, CHOICES);
   if (impossible && !chosen.includes(impossible)) chosen.splice(-1, 1, impossible);
   return namedRules(chosen);
 }

@@ -59,8 +59,8 @@ const OF_CLUSTER: readonly Row[] = [
   [/^gave-up$/, 'a client has given up on a write'],
   [/^stored-unknown$/, 'a write has been applied although its client gave up'],
   [/^lost-write$/, 'an acknowledged write is in no log'],
-  [/^linearizable$/, 'no client has got an outdated or impossible result'],
-  [/^not-linearizable$/, 'a client gets an outdated or impossible result'],
+  [/^linearizable$/, 'no client has got a wrong result, such as an outdated value'],
+  [/^not-linearizable$/, 'a client gets a wrong result, such as an outdated value'],
   [/^no-violation$/, 'all of Raft’s guarantees hold'],
   [/^setting (.+)$/, 'the setting “#” is in force'],
   [/^equal-timeouts$/, 'all election timeouts are equal'],
@@ -131,7 +131,7 @@ const VIOLATIONS: Readonly<Record<Exclude<Property, 'Atomicity'>, PuzzleLabel>> 
   MonotonicCommit: 'a server’s commit index has decreased',
   QuorumDurability: 'a committed entry is not on the disks of a majority',
   ConfigurationOverlap: 'a membership change has begun too early, or changes too much',
-  Linearizability: 'a client gets an outdated or impossible result',
+  Linearizability: 'a client gets a wrong result, such as an outdated value',
 };
 
 const NEGATED: readonly Row[] = [

@@ -104,7 +104,7 @@ const elect: Picker = ({ frame, only }) =>
     withPeers(frame, id, 'Which servers does # ask for a vote?', {
       all: ['elect', id],
       some: ['electBy', id],
-      note: 'If its term is too low to win, it runs again in a higher one.',
+      note: 'If they have already voted in its term, or have a later one, it tries again in a new term.',
     }),
   );
 

@@ -35,7 +35,7 @@ function othersName(read: TriedRead, { client, server }: ReadQuestion): string {
 export const laneNames = (read: TriedRead, question: ReadQuestion, clientLabel: string): TemplateResult =>
   html`<span class="lane-names" aria-hidden="true"><span>${t(othersName(read, question))}</span><span>${question.server}</span><span>${clientLabel}</span></span>`;
 
-const CROSS = 'm-4 -4l8 8m0 -8l-8 8';
+export const CROSS = 'm-4 -4l8 8m0 -8l-8 8';
 
 /** For the panel, which stretches the drawing to its place. Crosses and arrowheads stand outside of it, so they keep their shape. */
 export function readCourse({ way, read }: ReadRow, question: ReadQuestion, lengthUs: number): TemplateResult {

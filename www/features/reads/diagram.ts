@@ -15,14 +15,14 @@ import { fitted, textWidth, wrapped } from '../../diagrams/text-size.ts';
 import { answerText, isProven, type ReadRow, verdictOf } from '../../run/explain/five-reads.ts';
 import { type ReadQuestion, reasonText } from '../../run/explain/read-reasons.ts';
 import { WAYS_TO_READ } from '../../run/explain/ways-to-read.ts';
-import { axisUs, courseInBox } from './course-diagram.ts';
+import { axisUs, CROSS, courseInBox } from './course-diagram.ts';
 
 export interface ComparedReads {
   readonly question: ReadQuestion;
   readonly rows: readonly ReadRow[];
   /** A figure has the reasons only in English. */
   readonly hasReasons: boolean;
-  /** Lower rows, for a stage of a fixed height. */
+  /** For a stage of a fixed height: lower rows, and a key. */
   readonly isCompact?: boolean;
 }
 
@@ -41,8 +41,8 @@ export function compareDiagram(
   ui: Styled,
   width: number,
 ): { height: number; svg: TemplateResult } {
-  const { client, server, key } = reads.question;
-  const title = labelOf(ui, '# asks # for #', nameOf(ui, client), nameOf(ui, server), key);
+  const { client, server } = reads.question;
+  const title = labelOf(ui, '# asks # for #', nameOf(ui, client), nameOf(ui, server), reads.question.key);
   const heading = wrapped(title, width, LARGE + 2); // bold letters are wider
   const rows = reads.rows.map((row) => ({ row, ...textsOf(row, reads, ui) }));
   const isWide = width >= WIDE;
@@ -54,7 +54,10 @@ export function compareDiagram(
   );
   const left = (isWide ? MODE : 0) + Math.max(...lanes.map((name) => textWidth(name, SMALL))) + 8;
   const lengthUs = axisUs(reads.rows.map(({ read }) => read));
-  let height = heading.length * 20 + 12;
+  const key = reads.isCompact ? keyOf(ui) : null;
+  const isKeyBeside = key !== null && textWidth(title, LARGE, true) + key.width + 24 <= width;
+  const keyAt = isKeyBeside ? { x: width - key.width, y: 13 } : { x: 0, y: heading.length * 20 + 12 };
+  let height = heading.length * 20 + (key && !isKeyBeside ? 28 : 12);
   const drawn = rows.map(({ row, name, how, verdict, answer, reason }) => {
     const top = height;
     const details = wrapped(isWide ? reason : reason || how, isWide ? answerWidth : width, SMALL);
@@ -85,8 +88,29 @@ export function compareDiagram(
   return {
     height,
     svg: svg`<svg class="picture compare" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label="${title}. ${spoken.join(' ')}">
-      ${heading.map((line, i) => text('strong', 0, 18 + i * 20, LARGE, line))}${drawn}</svg>`,
+      ${heading.map((line, i) => text('strong', 0, 18 + i * 20, LARGE, line))}${key ? svg`<g transform="translate(${round(keyAt.x)} ${keyAt.y})">${key.drawing}</g>` : nothing}${drawn}</svg>`,
   };
+}
+
+const KEY = [
+  ['message', svg`<path d="M1 4L17 -4" />`],
+  ['reply', svg`<path class="answer" d="M1 -4L14 2" /><path class="end" d="M14 2h.01" />`],
+  ['lost', svg`<path class="loss" d="M13 0${CROSS}" />`],
+  ['waits', svg`<path class="waits" d="M1 0H19" />`],
+] as const;
+
+/** Explains the lines, for a reader who has not chosen this picture. */
+function keyOf(ui: Styled): { width: number; drawing: TemplateResult[] } {
+  const drawing: TemplateResult[] = [];
+  let x = 0;
+  for (const [word, sample] of KEY) {
+    const name = labelOf(ui, word);
+    drawing.push(
+      svg`<g class="compared read-course" transform="translate(${round(x)} 0)">${sample}${text('detail', 24, 4, SMALL, name)}</g>`,
+    );
+    x += 24 + textWidth(name, SMALL) + 12;
+  }
+  return { width: x, drawing };
 }
 
 const MARKS = { proven: '✓ ', stale: '✗ ', fresh: '', unanswered: '' };

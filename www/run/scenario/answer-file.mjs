@@ -27,9 +27,9 @@
  */
 
 /**
- * `question` and `point` are empty unless the topic is a chapter of the evening.
+ * `question` and `point` are empty unless the topic is a chapter of the evening. `chapter` is its title there, if that differs.
  *
- * @typedef {Pick<AnswerFile, 'slug' | 'title' | 'lead' | 'story' | 'storyLine' | 'keywords'> & { question: string, point: string }} TopicFile
+ * @typedef {Pick<AnswerFile, 'slug' | 'title' | 'lead' | 'story' | 'storyLine' | 'keywords'> & { chapter: string, question: string, point: string }} TopicFile
  */
 
 const FILE =
@@ -79,9 +79,9 @@ export function parseTopicFile(markdown, slug) {
   const file = `topics/${slug}.md`;
   const { title, lead, story, storyLine, header, rest } = partsOf(markdown, file);
   if (rest.trim() !== '') throw new Error(`${file}: expected no text after the raft block.`);
-  const { fields } = parseHeader(header, file, ['keywords'], ['question', 'point']);
-  const { question = '', point = '' } = fields;
-  return { slug, title, lead, story, storyLine, keywords: listOf(fields.keywords), question, point };
+  const { fields } = parseHeader(header, file, ['keywords'], ['chapter', 'question', 'point']);
+  const { chapter = '', question = '', point = '' } = fields;
+  return { slug, title, lead, story, storyLine, keywords: listOf(fields.keywords), chapter, question, point };
 }
 
 /** @param {string} markdown @param {string} file */

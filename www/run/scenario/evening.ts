@@ -7,14 +7,18 @@ export interface EveningStop extends EveningItem {
   readonly topic: Topic;
   /** From 1. */
   readonly chapter: number;
+  /** The rules that the evening has taught up to this chapter, the latest chapter's first. */
+  readonly taught: readonly string[];
   /** What follows it. After the last puzzle, that is the summary. */
   readonly next: 'puzzle' | 'lesson' | 'summary';
   readonly nextUrl: string;
 }
 
-const ITEMS = chapters.flatMap(({ items, ...topic }, i) =>
-  items.map((item) => ({ ...item, topic, chapter: i + 1 })),
-);
+const ITEMS = chapters.flatMap(({ slug, title, items }, i) => {
+  const soFar = chapters.slice(0, i + 1).reverse();
+  const taught = soFar.flatMap(({ rules }) => rules);
+  return items.map((item) => ({ ...item, topic: { slug, title }, chapter: i + 1, taught }));
+});
 
 export const EVENING: readonly EveningStop[] = ITEMS.map((item, i) => {
   const next = ITEMS[i + 1];

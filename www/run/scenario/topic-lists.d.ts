@@ -23,7 +23,7 @@ declare module 'virtual:topics/puzzles' {
 }
 
 declare module 'virtual:topics/evening' {
-  const chapters: TopicList<import('./topics.ts').EveningItem>;
+  const chapters: readonly import('./topics.ts').Chapter[];
   export default chapters;
 }
 

@@ -18,6 +18,11 @@ export interface EveningItem {
   readonly minutes: number;
 }
 
+export interface Chapter extends TopicGroup<EveningItem> {
+  /** The rules that its lesson teaches. */
+  readonly rules: readonly string[];
+}
+
 export const LEARN_URL = 'learn/';
 /** *Raft on one page*, with which the evening ends. */
 export const SUMMARY_URL = 'learn/one-page.html';

@@ -2,9 +2,9 @@
 
 export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'Raft in one evening': '一个晚上学会 Raft',
-  'Learn Raft in seven chapters, from the replicated log to Figure 8. Each is a lesson on a live cluster, followed by puzzles.':
-    '分七章学会 Raft，从日志复制讲到图 8。每章先在运行中的集群上学一课，再解几道谜题。',
-  'Seven chapters, each a lesson and its puzzles.': '共七章，每章先学一课，再解谜题。',
+  'Learn Raft in nine chapters, from the replicated log to Figure 8. Each is a lesson on a live cluster, followed by puzzles.':
+    '分九章学会 Raft，从日志复制讲到图 8。每章先在运行中的集群上学一课，再解几道谜题。',
+  'Nine chapters, each a lesson and its puzzles.': '共九章，每章先学一课，再解谜题。',
   'They take about # minutes.': '全部学完约需 # 分钟。',
   'You have about # minutes to go.': '大约还需 # 分钟。',
   'Prefer to read? # takes 20 minutes.': '更想看文章？《#》20 分钟就能读完。',
@@ -38,7 +38,32 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'The browser has no space left to store your progress. Save it to a file, and free some space.':
     '浏览器存储空间已满，无法保存新的进度。请先导出进度，再清理一些空间。',
 
-  'The seven ideas of Raft, each with a picture.': '把 Raft 的七个要点汇总在一页上，每个要点配一张图。',
+  'The nine ideas of Raft, each with a picture, and the five properties that they guarantee.':
+    '汇总 Raft 的九个要点，每个配一张图，以及它们保证的五条性质。',
+  'What Raft guarantees': 'Raft 保证什么',
+  'Property, from Figure 3 of the paper': '性质（论文图 3）',
+  'The rule that gives it': '靠哪条规则',
+  'Election Safety': '选举安全性',
+  'A term has at most one leader.': '每个任期至多有一个 Leader。',
+  'A server votes once per term, and keeps its term and vote on disk. The winner needs a majority.':
+    '每个节点在一个任期内只投一票，并把任期和投票存在磁盘上。当选需要多数票。',
+  'Leader Append-Only': 'Leader 只追加',
+  'A leader never removes or changes its own entries.': 'Leader 从不删除或修改自己的条目。',
+  'Entries flow only from the leader to its followers.': '条目只从 Leader 流向 Follower。',
+  'Log Matching': '日志匹配',
+  'If two logs have an entry with the same index and term, they are identical up to that entry.':
+    '两份日志只要有一个条目的索引和任期都相同，到这个条目为止就完全相同。',
+  'A leader creates at most one entry at each index. A follower accepts entries only if the one before them matches.':
+    'Leader 在每个索引上至多创建一个条目。只有前一个条目一致，Follower 才接受新条目。',
+  'Leader Completeness': 'Leader 完整性',
+  'A committed entry is in the log of every leader of a later term.':
+    '已提交的条目一定在之后每个任期的 Leader 的日志里。',
+  'Voters refuse a candidate whose log is behind. A leader counts copies only for entries of its own term.':
+    '投票者拒绝日志落后的 Candidate。Leader 只对本任期的条目统计副本数。',
+  'State Machine Safety': '状态机安全性',
+  'No two servers apply different entries at the same index.': '不会有两个节点在同一索引上应用不同的条目。',
+  'Servers apply only committed entries, in order. Leader Completeness keeps those entries in place.':
+    '节点只按顺序应用已提交的条目，而 Leader 完整性保证这些条目不会被替换。',
   'A puzzle for a colleague': '拿这道题考考同事',
   'Copy the link': '复制链接',
   'Print this page': '打印本页',
@@ -63,8 +88,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
     '五个节点中已有三个存有 x=3，所以 S1 不等 S4 和 S5 就提交了。',
 
   'Who decides who leads?': '谁来当 Leader，由谁决定？',
-  'A follower that stops hearing from the leader starts a new term, and asks for votes. A server votes once per term and the winner needs a majority, so no term has two leaders. A server that sees a higher term adopts it, and becomes a follower.':
-    'Follower 一段时间收不到 Leader 的消息，就进入新任期并请求投票。每个节点在一个任期内只投一票，当选又需要多数票，所以同一任期不会有两个 Leader。节点一旦看到更高的任期，就进入该任期并成为 Follower。',
+  'A follower that stops hearing from the leader starts a new term, and asks for votes. A server votes once per term and the winner needs a majority, so no term has two leaders. A server that sees a higher term adopts it, and becomes a follower. Random timeouts break ties.':
+    'Follower 一段时间收不到 Leader 的消息，就进入新任期并请求投票。每个节点在一个任期内只投一票，当选又需要多数票，所以同一任期不会有两个 Leader。节点一旦看到更高的任期，就进入该任期并成为 Follower。随机的超时用来打破平局。',
   'A follower that hears from no leader for a while starts a new term, and asks the others for their votes. A server votes at most once per term and the winner needs a majority, so no term has two leaders (§5.2).':
     'Follower 一段时间收不到 Leader 的消息，就进入新任期，请其他节点给自己投票。每个节点在一个任期内至多投一票，当选又需要多数票，所以同一任期不会有两个 Leader（§5.2）。',
   'The leader S1 has crashed. S2 times out first, and asks for votes in term 2.':
@@ -110,15 +135,21 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'x=2 is on three of five servers, but from term 2. S5 has an entry from term 3, so it could still win and overwrite x=2.':
     '五个节点中有三个存有 x=2，但它属于任期 2。S5 有任期 3 的条目，仍可能当选并覆盖 x=2。',
 
+  'How does a log catch up?': '落后的日志怎么追上？',
+  'A follower accepts entries only if the one before them matches the leader’s. The leader steps back until they match. The follower then removes whatever conflicts, and appends the rest.':
+    '只有前一个条目与 Leader 的一致，Follower 才接受新条目。Leader 一步步后退，直到两者一致。随后 Follower 删掉冲突的条目，再追加其余的。',
   'A leader finds the last entry on which a follower agrees with it, and replaces everything after that entry with its own log (§5.3). If it has already discarded entries that the follower needs, it sends a snapshot instead (§7).':
     'Leader 先找到双方日志最后一个一致的条目，再用自己的日志覆盖 Follower 在这之后的全部条目（§5.3）。如果 Leader 已经丢弃了 Follower 需要的条目，就改发快照（§7）。',
-  'S1 agrees with the new leader S3 up to entry 2. Once S3 reaches it, S1 loses x=3 and x=4.':
-    'S1 与新 Leader S3 的前两个条目一致。等 S3 联系上它，S1 的 x=3 和 x=4 就会被删掉。',
+  'The leader S2 has stepped back to entry 2, which S1 shares. Next, it replaces x=3 and x=4.':
+    'Leader S2 已退到条目 2，S1 也有这一条。接下来它会替换掉 x=3 和 x=4。',
 
+  'What survives a power failure?': '断电之后还剩下什么？',
+  'A server writes its term, its vote and its log to disk before it answers a request. Everything else can be rebuilt after a restart, including the commit index and the values.':
+    '节点先把任期、投票和日志写入磁盘，然后才回复请求。其余的一切，包括提交索引和各个值，重启后都能重建。',
   'A server that loses power keeps only what it has synced to disk. So it syncs its current term, its vote and its new entries before it replies to a request (Figure 2, thesis 3.8).':
     '节点断电后，只有已落盘的数据还在。所以当前任期、投票结果和新条目都要先落盘，再回复请求（图 2，博士论文 3.8）。',
-  'S2 restarts after a power failure. Its log has survived, and its state is empty until it applies the entries again.':
-    'S2 断电后重启。日志还在，状态却是空的，要重新应用条目才能恢复。',
+  'S2 has y=2 only in memory, where a power failure would erase it. So it has not replied yet.':
+    'S2 的 y=2 还只在内存里，一断电就会丢，所以它还没有回复。',
 
   'The list of voters is an entry in the log, so the servers learn of a change at different times. To keep the old and the new voters from deciding separately, Raft either changes one voter at a time (thesis 4.1) or requires a majority of both groups (§6).':
     '投票成员的名单也是日志中的条目，所以各节点得知变更的时间有先有后。为了不让新旧两组成员各自做决定，Raft 要么每次只变更一个成员（博士论文 4.1），要么要求新旧两组都有过半成员同意（§6）。',
@@ -137,8 +168,7 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
 
   // In the pictures
   'the retry: skipped': '重试的请求：跳过',
-  'read from its disk': '从磁盘读回',
+  'not yet acknowledged': '尚未确认',
   '3 of 5, but not committed': '已有 3/5，仍未提交',
-  'the last match': '最后一致的条目',
   'lacks x=1, cannot win': '没有 x=1，无法当选',
 };

@@ -9,15 +9,14 @@ import { expect, freshTest, rendered, test } from './page.ts';
 const SOLUTIONS: Readonly<Record<string, string | null>> = {
   'three-copies': '1 S1 S2 S3',
   'quiet-election': '1 S3 S4 S5',
-  'same-term': null,
   'three-leaders': '1 S2 S3 S4; 1 S3 S4 S5',
   'lost-write': '1 S3 S4 S5; 2 S3 S1 S2',
-  'new-leader': '1 S4 S3 S5',
   'acknowledged-write': null,
   'longest-log': '1 S3 S4 S5; 2 S3 S4 S5',
+  'mixed-log': null,
+  'same-term': null,
+  'lying-disk': '1 S1 S2; 2 S2; 3 S2; 4 S3 all; 5 S3 all',
   'late-message': '3 S1 S2; 1 S2 S3; 2 S2 S3',
-  'applied-twice': null,
-  'old-leader': null,
   'fresh-leader': '1 S1 S2; 2 S1 S3; 3 S2 S1 S3; 4 S2',
   'figure-8': '1 S5 all; 1 S1 all; 2 S1 S3; 1 S5 all; 2 S5 all',
   ghost: '1 S3 S4 S5; 2 S3 S1; 3 S1 S2; 1 S2 all; 2 S2 all',
@@ -129,11 +128,11 @@ async function walk(browser: Browser, locale: string, check: Check): Promise<voi
     else await solve(page, moves, check);
     await (kind === 'lesson' ? lessonButton(page) : task(page).locator('.primary')).press('Enter');
   }
-  await expect(page.locator('.summary li')).toHaveCount(7);
+  await expect(page.locator('.summary li')).toHaveCount(9);
   await expect(page.locator('.site-bar')).toHaveAttribute('lang', locale === 'zh-CN' ? 'zh-Hans' : 'en');
   await check(page);
   await page.locator('.site-bar [data-page=learn]').click();
-  await expect(page.locator('[data-finished]:visible')).toHaveCount(7);
+  await expect(page.locator('[data-finished]:visible')).toHaveCount(9);
   expect(errors).toEqual([]);
   await page.context().close();
 }

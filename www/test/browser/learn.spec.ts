@@ -13,7 +13,7 @@ test.describe('without JavaScript', () => {
   test('Learn leads to each chapter, the article and the further topics', async ({ page }) => {
     await page.goto('./learn/');
     await expect(link(page, 'Start')).toHaveAttribute('href', '../?lesson=01-consensus');
-    await expect(link(page, /^Lesson: /)).toHaveCount(7);
+    await expect(link(page, /^Lesson: /)).toHaveCount(9);
     await expect(link(page, 'How Raft works')).toBeInViewport();
     await link(page, 'Crashes and disks').click();
     await expect(title(page)).toHaveText('Crashes and disks');
@@ -142,7 +142,8 @@ for (const saveData of [false, true])
 
 test('Raft on one page prints on at most two sheets', async ({ page }) => {
   await page.goto('./learn/one-page.html');
-  await expect(page.locator('figure > svg')).toHaveCount(7);
+  await expect(page.locator('figure > svg')).toHaveCount(9);
+  await expect(page.getByRole('rowheader')).toHaveCount(5);
   await expect(page.locator('.address')).toHaveText(/puzzles\/ghost\.html$/);
   expect(await accessibilityProblems(page)).toEqual([]);
   for (const format of ['A4', 'Letter']) {

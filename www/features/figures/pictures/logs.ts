@@ -16,7 +16,7 @@ import { COMMIT_INDEX, DETAILS, STORAGE } from '../../../diagrams/logs/details.t
 import { sample } from '../../../diagrams/logs/legend.ts';
 import { repairLook, spokenChecks } from '../../../diagrams/logs/repair.ts';
 import { headWidth, type LogLayer, styledLegend } from '../../../diagrams/logs/rows.ts';
-import { SHELVES, SHELVES_ROW, spokenShelves } from '../../../diagrams/logs/shelves.ts';
+import { SHELVES, SHELVES_ROW, SHELVES_WITH_VOTES, spokenShelves } from '../../../diagrams/logs/shelves.ts';
 import { GROUP_GAP, type LogsLook, layOutLogs, stageLogs } from '../../../diagrams/logs/stage-logs.ts';
 import { linesOfEntries } from '../../../diagrams/logs/wrapping.ts';
 import type { LogPosition, LostWrite } from '../../../diagrams/past.ts';
@@ -131,7 +131,8 @@ function chosenLook(base: LogsLook, { layers, hasCluster }: PictureChoice): Logs
 function onStage(base: LogsLook, request: StageRequest): TemplateResult {
   const { frame, ui } = request.viewModel;
   const lost = lostOnStage(request.viewModel, '')(frame);
-  const chosen = chosenLook(base, request);
+  let chosen = chosenLook(base, request);
+  if (request.isLesson && chosen.aside === SHELVES) chosen = { ...chosen, aside: SHELVES_WITH_VOTES };
   const isGrouped = request.hasCluster && !ui.spotlight?.keepsOrder;
   const struck = struckWrites(ui, lost, frame);
   const repair =

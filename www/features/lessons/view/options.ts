@@ -45,6 +45,18 @@ function choice(
     <span>${formatInline(tIfLabel(label))}</span></label>`;
 }
 
+const SIGNS = { right: '✓', wrong: '✗', missed: '→' };
+
+/** A tick beside a right option that the reader has left out would look like praise. */
+function lookOf(
+  isRight: boolean,
+  isChosen: boolean,
+  { result }: QuizVerdict,
+): keyof typeof SIGNS | undefined {
+  if (!isRight) return isChosen ? 'wrong' : undefined;
+  return isChosen || result === 'told' ? 'right' : 'missed';
+}
+
 /** While a trial is played, the options do not tell how it ends. */
 function judged(
   { id, label }: QuestionOption,
@@ -53,8 +65,8 @@ function judged(
 ): TemplateResult {
   const isChosen = progress.chosen.includes(id);
   const isRight = verdict.right.includes(id);
-  const look = phase !== 'verdict' ? undefined : isRight ? 'right' : isChosen ? 'wrong' : undefined;
-  const sign = look ? (isRight ? '✓' : '✗') : '·';
+  const look = phase === 'verdict' ? lookOf(isRight, isChosen, verdict) : undefined;
+  const sign = look ? SIGNS[look] : '·';
   const spoken = [
     isChosen && t('your choice'),
     phase === 'verdict' && t(isRight ? 'right|answer' : 'wrong|answer'),

@@ -37,7 +37,6 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
         spotlight: {
           ...(viewModel.inspection?.spotlight ?? spotlightOf(lesson)),
           keepsOrder: true,
-          hasPageCache: true,
           hasAllKeys: true,
           keptLines: ['values', 'leases'].filter((layer) => showsLayer(lesson, layer)).length,
         },
@@ -70,7 +69,7 @@ function fitting(
   const [, second] = pictures.filter(isPictureName);
   if (hasRoom || !second) return pictures;
   const layers = layersAfter('cluster', pictures);
-  const hasFinePrint = traitsOf(second).hasFinePrint || layers.includes('disks');
+  const hasFinePrint = traitsOf(second).hasFinePrint;
   // Questions about values are answered in the cluster.
   const needsValues = isCramped && layers.includes('values');
   return second === 'cluster' || hasFinePrint || needsValues

@@ -102,10 +102,10 @@ export const LABELS = {
     '五个节点中任意三个都构成多数派，所以可以坏两个。同理，三个节点能容忍一个故障，七个能容忍三个。',
   'Without a majority, the cluster commits nothing. Clients have to wait, but they never get a wrong answer.':
     '凑不齐多数派，集群就什么也提交不了。客户端只能等待，但绝不会得到错误的结果。',
-  "Servers and entries can also show a **term**: the number of a leader's time in office. The next lesson is about terms.":
-    '节点和条目上还可以标出**任期**，也就是 Leader 的第几任。下一课专门讲任期。',
   'Getting servers to agree on one log, despite crashes and lost messages, is called **consensus**. Raft is one way to do it.':
     '即使节点宕机、消息丢失，也能让各节点就同一份日志达成一致，这就叫**共识**。Raft 是实现共识的一种算法。',
   'C1 asks S1 to store x=1.': 'C1 请求 S1 写入 x=1。',
   'C1 writes x=2 and C2 writes x=3, both at the same moment.': 'C1 写入 x=2，同一时刻 C2 写入 x=3。',
+  'Raft assumes that a faulty server simply stops. It does not protect against a server that **lies** to the others.':
+    'Raft 假定出故障的节点只会停下来。如果有节点对其他节点**说谎**，Raft 是防不住的。',
 };

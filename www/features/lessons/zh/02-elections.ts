@@ -18,17 +18,11 @@ export const LABELS = {
   'This server still has time left. The ring of S3 was the shortest.':
     '这个节点还有时间。S3 的圆环才是最短的。',
   'S3 times out first': 'S3 最先超时',
-  'S3 becomes a **candidate**. It raises its **term** from 0 to 1, votes for itself, and asks the others for their votes.':
-    'S3 成为 **Candidate**（候选人）。它把自己的**任期**从 0 加到 1，先投自己一票，再向其他节点拉票。',
   'Terms are numbered periods of time, each with its own colour. A term begins with an election and has at most one leader.':
     'Raft 把时间分成一个个带编号的任期，图中用颜色区分。每个任期从选举开始，最多只有一个 Leader。',
   'another server votes for S3': '有其他节点投票给 S3',
-  'A server that sees a higher term in a message adopts it immediately. It has one vote per term.':
-    '节点一旦在消息中看到更高的任期，就立即进入这个任期。每个任期它只能投一票。',
   "The vote goes to the first candidate that asks, unless that candidate's log is behind the voter's. A later lesson explains why.":
     '谁先来拉票就投给谁，除非对方的日志比自己的落后。原因会在后面的课里讲。',
-  'A server writes its vote to disk *before* it answers. So it cannot vote twice in a term, even after a crash and a restart.':
-    '节点先把投票写入磁盘，然后才回复。所以即使宕机重启，它也不会在同一任期投两次票。',
   'there is a leader': '选出 Leader',
   'A majority of the votes': '获得多数票',
   'A majority has voted for S3, so S3 leads term 1. A second leader of term 1 would need three votes too, and there are only five.':
@@ -82,6 +76,41 @@ export const LABELS = {
   'A new term, a new leader': '新任期，新 Leader',
   'Another server timed out and won a later term. After a leader crash, this takes about one election timeout.':
     '另一个节点超时，并在更高的任期当选。从 Leader 宕机到现在，大约过了一个选举超时时间。',
-  'Three rules did this: one vote per term, a majority elects, and a server that sees a higher term adopts it as a follower.':
-    '这靠的是三条规则：每个任期每个节点只投一票；得多数票者当选；节点看到更高的任期，就进入该任期并成为 Follower。',
+  'S3 becomes a **candidate**. It raises its **term** from 0 to 1, votes for itself, and sends the others a *RequestVote* message.':
+    'S3 成为 **Candidate**（候选人）。它把自己的**任期**从 0 加到 1，先投自己一票，再给其他节点发 RequestVote 消息拉票。',
+  'A server that sees a higher term adopts it, and it refuses requests from a lower term. It has one vote per term.':
+    '节点在消息中看到更高的任期，就立即进入这个任期；来自更低任期的请求则一律拒绝。每个任期它只能投一票。',
+  'A server also restarts its timer when it votes or runs for leader. That gives the election time to finish.':
+    '节点投票或参选时，也会重置自己的计时器，好给这次选举留出时间。',
+  'Cause a tie': '制造平局',
+  'What if the timeouts were not random? Crash all five servers, and restart them together with equal timeouts.':
+    '如果超时不是随机的呢？先让五个节点全部宕机，再用相同的超时同时重启它们。',
+  'two elections in a row have failed, although all servers are up': '所有节点都在运行，却连续两次选举失败',
+  'Restart all, with 200 ms each': '全部重启，超时都设为 200 ms',
+  'The timeouts are still random, so one server usually asks for votes well before the others.':
+    '超时仍是随机的，所以多半会有一个节点抢先拉票。',
+  'All timeouts are equal. Watch the timers run out.': '所有超时都一样了。看看计时器走完时会怎样。',
+  'Crash all five': '让五个节点都宕机',
+  'All five are down. If they restart together, their timers start together.':
+    '五个节点都宕机了。让它们同时重启，计时器就会同时开始。',
+  'LEADER leads, so there is no tie. Crash all five first, and then restart them together.':
+    'LEADER 是 Leader，所以没有平局。先让五个节点都宕机，再同时重启。',
+  'LEADER has won by luck. With equal timeouts, the next election can end in a tie again.':
+    'LEADER 只是碰巧当选。超时相同的话，下次选举可能又是平局。',
+  'End the tie': '打破平局',
+  'Several candidates ask at once, so none gets three votes: a **split vote**. It repeats, term after term. Which timeouts end it?':
+    '几个 Candidate 同时拉票，谁也拿不到三票，这叫**选票瓜分**，而且每个任期都会重演。超时怎么设才能打破僵局？',
+  'random timeouts have produced a leader': '随机的超时选出了 Leader',
+  '100 ms for all': '都是 100 ms',
+  '300 ms for all': '都是 300 ms',
+  'Random, 150 to 300 ms': '随机，150 到 300 ms',
+  'The timeouts are still equal, so the servers keep running at the same moment.':
+    '超时仍然相同，所以各节点还是同时参选。',
+  'At its next election, each server picks a timeout of its own. Then one of them will be first.':
+    '下次参选时，每个节点会各自选一个超时。之后就会有一个节点抢先。',
+  'Random timeouts break ties': '随机超时打破平局',
+  'One server timed out first, and won. A candidate that hears from the leader of its term gives up, and becomes a follower.':
+    '有一个节点最先超时，于是当选。Candidate 收到本任期 Leader 的消息后，就放弃竞选，成为 Follower。',
+  'During the tie, the cluster took no writes, but nothing went wrong. Timing affects only **availability**, never **safety**.':
+    '平局期间集群无法写入，但没有出任何错。时序只影响**可用性**，从不影响**安全性**。',
 };

@@ -61,8 +61,6 @@ export const LABELS = {
   'All logs match again': '日志重新一致',
   'A server refuses entries from a leader whose term is lower than its own. And S1 has now heard of term 2, so it is a follower.':
     '如果 Leader 的任期比自己的低，节点会拒收它发来的条目。S1 现在也得知了任期 2，所以成了 Follower。',
-  "New entries must also continue a follower's log: the entry before them has to match. Here that was `x=1`, which all logs share.":
-    '新条目还必须接得上 Follower 的日志：它们前面的那个条目要一致。这里就是所有日志都有的 `x=1`。',
   'All five servers have the entries that the majority committed. C2 was told that `x=3` is stored, and it is still there.':
     '多数派提交过的条目，五个节点现在都有了。C2 曾被告知 `x=3` 写入成功，这个值也确实还在。',
   'Create two leaders again': '再次制造两个 Leader',

@@ -3,11 +3,10 @@
 import { t, translatable } from '../../../base/translations/t.ts';
 import { memo } from '../../../diagrams/memo.ts';
 import { answerUrl } from '../../../run/scenario/answer-url.ts';
-import { eveningStop } from '../../../run/scenario/evening.ts';
+import { type EveningStop, eveningStop } from '../../../run/scenario/evening.ts';
 import type { MoveWording } from '../../../stage/moves/offers/wording.ts';
 import { CATALOG } from '../catalog-code.ts';
 import { namedRules, type RuleChoice, ruleChoices } from '../claims.ts';
-import type { Puzzle } from '../puzzle.ts';
 import { authorsMoves } from '../solution.ts';
 import { isSolved, type Standing } from '../standing.ts';
 import type { PuzzleCommand, PuzzleProps, StateWithPuzzle } from '../state.ts';
@@ -15,8 +14,14 @@ import { textsOf } from '../texts.ts';
 import type { OfferedRule, SolvedTask, TaskActions, TaskCard } from './task-card.ts';
 
 const knownRules = memo<RuleChoice[]>();
-const rulesOf = (puzzle: Puzzle, { isOnEvening }: StateWithPuzzle): RuleChoice[] =>
-  knownRules(puzzle, [isOnEvening], () => ruleChoices(puzzle, isOnEvening));
+
+const stopOf = ({ builtIn }: Standing, { isOnEvening }: StateWithPuzzle): EveningStop | undefined =>
+  isOnEvening && builtIn ? eveningStop('puzzle', builtIn.twinOf ?? builtIn.name) : undefined;
+
+function rulesOf(standing: Standing, state: StateWithPuzzle): RuleChoice[] {
+  const taught = stopOf(standing, state)?.taught;
+  return knownRules(standing.puzzle, [taught], () => ruleChoices(standing.puzzle, taught));
+}
 
 export function cardOf(standing: Standing, state: StateWithPuzzle, wording: MoveWording): TaskCard {
   const { puzzle, builtIn, shown, claim } = standing;
@@ -29,7 +34,7 @@ export function cardOf(standing: Standing, state: StateWithPuzzle, wording: Move
     topic: topic && t(topic),
     isWrong: wrongRules.includes(rule),
   });
-  const rules = () => (series?.rules ? namedRules(series.rules) : rulesOf(puzzle, state)).map(offered);
+  const rules = () => (series?.rules ? namedRules(series.rules) : rulesOf(standing, state)).map(offered);
   const claimed = () => namedRules([state.scene.claim ?? '']).map(offered)[0]?.label;
   return {
     task: task ?? t('Reach this goal:'),
@@ -112,11 +117,11 @@ const WAYS_ON = {
   summary: translatable('Raft on one page'),
 };
 
-export function actionsOf({ puzzle, builtIn }: Standing, { state, dispatch }: PuzzleProps): TaskActions {
+export function actionsOf(standing: Standing, { state, dispatch }: PuzzleProps): TaskActions {
+  const { puzzle, builtIn } = standing;
   const { clue, solve, impossible } = puzzle.fields;
   const giving = (command: PuzzleCommand) => () => dispatch({ type: 'puzzleCommanded', command });
-  const stop =
-    state.isOnEvening && builtIn ? eveningStop('puzzle', builtIn.twinOf ?? builtIn.name) : undefined;
+  const stop = stopOf(standing, state);
   const urlOf = (name: string | null | undefined) =>
     name ? `?puzzle=${name}${stop ? '&evening' : ''}` : undefined;
   const ownTwin = impossible === null ? undefined : giving({ type: 'openTwin' });

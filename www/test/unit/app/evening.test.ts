@@ -24,11 +24,15 @@ const visitLesson = (name: string, at: number) =>
 const visitPuzzle = (name: string, at: number) => addPuzzlePlaces({ [name]: { text: `moves at ${at}`, at } });
 const merge = (text: string) => mergeProgressFile(new Blob([text]));
 
-test('the path leads through seven chapters to the summary', () => {
+test('the path leads through nine chapters to the summary', () => {
   expect(EVENING.filter(({ kind }) => kind === 'lesson').map(({ chapter }) => chapter)).toEqual([
-    1, 2, 3, 4, 5, 6, 7,
+    1, 2, 3, 4, 5, 6, 7, 8, 9,
   ]);
   expect(EVENING.map(({ nextUrl }) => nextUrl)).toEqual([...EVENING.slice(1).map(eveningUrl), SUMMARY_URL]);
+});
+
+test('the evening takes less than 100 minutes', () => {
+  expect(EVENING.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThan(100);
 });
 
 test('each Chinese text of the pages in learn/ is used', () => {
@@ -46,6 +50,20 @@ describe('Continue', () => {
     expect(eveningPlace()).toBeNull();
     localStorage.setItem('raft-playground.lessons-done', '["01-consensus", "06-figure-8"]');
     expect(eveningPlace()).toEqual({ url: '?puzzle=three-copies&evening', title: 'The replicated log' });
+  });
+
+  test('leads someone who has finished the evening of release 0.15.0 to its two new chapters', () => {
+    const lessons = '01-consensus 02-elections 07-partitions 09-quorums 08-clients 11-reading 06-figure-8';
+    const puzzles = `three-copies quiet-election same-term three-leaders lost-write new-leader acknowledged-write
+      longest-log late-message applied-twice old-leader fresh-leader figure-8 ghost`;
+    syncResults({ completed: lessons.split(' ') });
+    for (const name of puzzles.split(/\s+/)) markSolved(name, 'unaided');
+    visitPuzzle('ghost', 1);
+    const { done, current } = eveningProgress();
+    const open = EVENING.filter((stop) => !done.includes(stop)).map(({ topic }) => topic.title);
+    expect([...new Set(open)]).toEqual(['Log repair', 'Crashes and disks']);
+    expect(current?.name).toBe('05-repair');
+    expect(Object.keys(JSON.parse(progressFile()).solvedPuzzles)).toHaveLength(14);
   });
 
   test('leads to the latest place, or past it once that is finished, and only then to what was skipped', () => {

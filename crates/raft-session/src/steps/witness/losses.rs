@@ -8,7 +8,7 @@ use super::timeline::MomentNumber;
 use raft_core::{Body, Message, Payload, Role};
 use raft_scenario::MessageSummary;
 use raft_sim::{Remark, World};
-use raft_trace::{Event, MessageId, Packet, TraceEvent};
+use raft_trace::{Endpoint, Event, MessageId, Packet, TraceEvent};
 
 #[derive(Clone, Default)]
 pub(crate) struct Losses {
@@ -83,6 +83,8 @@ impl Losses {
                     Some(Remark::LeftOut | Remark::SenderStopped)
                 );
                 let summary = match (shown, &needed) {
+                    // The picture shows that the receiver is down, and draws no arrow to it.
+                    (Some((_, summary)), _) if is_to_stopped_server(summary, moment.world) => return,
                     (Some((_, summary)), _) => *summary,
                     (None, Some(message)) if is_due_to_step => {
                         let message = message.clone();
@@ -100,6 +102,10 @@ impl Losses {
             _ => {}
         }
     }
+}
+
+fn is_to_stopped_server(summary: &MessageSummary, world: &World) -> bool {
+    matches!(summary.to, Endpoint::Server(id) if world.raft(id).is_none())
 }
 
 fn needed<'p>(packet: &'p Packet, world: &World) -> Option<&'p Message> {

@@ -2,7 +2,8 @@
 
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { OfferedCommand } from '../../../../features/lessons/progress.ts';
-import { LESSON_PLACES, lessonPlaces } from '../../../../features/lessons/storage/places.ts';
+import { addPlaces, LESSON_PLACES, lessonPlaces } from '../../../../features/lessons/storage/places.ts';
+import { syncResults } from '../../../../features/lessons/storage/results.ts';
 import {
   browser,
   goToStep,
@@ -69,7 +70,7 @@ test('two tabs keep the answers of each other', async () => {
 
 test('a finished lesson begins again without its answers, and stays finished', async () => {
   const page = await openLesson(NAME);
-  goToStep(page, 7);
+  goToStep(page, 10);
   page.act({ type: 'next' });
   expect(page.phase()).toBe('end');
   const again = await reopenLesson(NAME);
@@ -78,12 +79,21 @@ test('a finished lesson begins again without its answers, and stays finished', a
   expect(again.progress().scores[NAME]?.unaided).toBe(1);
 });
 
+test('someone who had finished a lesson before it gained steps stays finished, and goes on to them', async () => {
+  syncResults({ completed: [NAME] });
+  addPlaces({ [NAME]: { step: 7, screen: 2, at: 1, round: 0, answers: {} } });
+  const page = await reopenLesson(NAME);
+  expect(page.progress()).toMatchObject({ step: 7, screen: 0, completed: [NAME] });
+  page.act({ type: 'next' });
+  expect([page.progress().step, page.phase()]).toEqual([8, 'task']);
+});
+
 test('a lesson is done at its end, and not on the first screen of its last step', async () => {
   const page = await openLesson(NAME);
-  page.act({ type: 'goTo', step: 7 });
-  page.expectStep(7);
+  page.act({ type: 'goTo', step: 10 });
+  page.expectStep(10);
   const again = await reopenLesson(NAME);
-  expect(again.progress()).toMatchObject({ step: 7, screen: 0, completed: [] });
+  expect(again.progress()).toMatchObject({ step: 10, screen: 0, completed: [] });
   again.read();
   expect(again.progress().completed).toEqual([]);
   again.act({ type: 'next' });
@@ -99,14 +109,14 @@ test('opening a lesson or a link into it, and reading a screen again, store noth
   again.act({ type: 'back' });
   again.act({ type: 'goTo', step: 1 });
   again.act({ type: 'next' });
-  for (const fields of ['step=1', 'step=7', 'step=8', 'step=8&screen=9']) {
+  for (const fields of ['step=1', 'step=7', 'step=11', 'step=11&screen=9']) {
     const linked = unrenderedPage();
     const opening = linked.open(`?lesson=${NAME}&${fields}`);
     await vi.waitUntil(() => !linked.effects.opener.isBusy, { timeout: 60_000, interval: 1 });
     await opening;
     expect(linked.state().lessonProgress?.isRestoring).toBe(false);
     // A link to the last step does not even count when it is read to the end.
-    for (let presses = 0; fields === 'step=8' && presses < 5; presses++)
+    for (let presses = 0; fields === 'step=11' && presses < 5; presses++)
       linked.dispatch({ type: 'lessonCommanded', command: { type: 'next' } });
   }
   expect(browser.stored).toEqual(stored);

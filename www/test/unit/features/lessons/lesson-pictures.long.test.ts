@@ -58,10 +58,10 @@ test('two leaders with different voters each get an outline', async () => {
   ]);
 });
 
-test('the page cache outlives a crash, but not a power failure', async () => {
-  const { picture, labels } = await pictureOf('10-durability', 1, true);
-  expect(picture.querySelector('.stores-legend')?.textContent).toMatch(/process.*page cache.*disk/s);
-  expect(labels('.stores')).toEqual(
-    [0, 2, 0].map((count, i) => `Entries of S${i + 1}: ${count} in the page cache, 1 on disk`),
-  );
+test('memory outlives a crash but not a power failure, and the disks keep the term and the vote', async () => {
+  const { picture } = await pictureOf('10-durability', 1, true);
+  const texts = (selector: string) =>
+    [...picture.querySelectorAll(selector)].map((one) => one.textContent.trim());
+  expect(texts('.of-memory')).toEqual(['no power', 'memory', 'no power']);
+  expect(texts('.of-disk')).toEqual(Array(3).fill('disk: term 1, vote S1'));
 });

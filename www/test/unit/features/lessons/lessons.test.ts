@@ -41,7 +41,7 @@ test('who may be elected comes before Figure 8', () => {
   expect(names.indexOf('09-quorums')).toBeLessThan(names.indexOf('06-figure-8'));
 });
 
-// Links name a step by its number, and a score counts the questions. In the file, `?` marks a question and `!` a task.
+// Links name a step by its number, so new steps go at the end. A score counts the questions. In the file, `?` marks a question and `!` a task.
 test('each released lesson keeps its name, and its steps, questions and tasks keep their places', async () => {
   const released: Record<string, string[]> = JSON.parse(
     readFileSync('www/test/released-lessons.json', 'utf8'),
@@ -51,7 +51,7 @@ test('each released lesson keeps its name, and its steps, questions and tasks ke
     const found = lesson.steps.map(
       ({ title, question, goal }) => `${question ? '? ' : ''}${goal?.isTask ? '! ' : ''}${title}`,
     );
-    expect(found, name).toEqual(steps);
+    expect(found.slice(0, steps.length), name).toEqual(steps);
   }
 });
 

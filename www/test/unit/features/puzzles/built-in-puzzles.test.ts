@@ -9,6 +9,7 @@ import { ruleChoices } from '../../../../features/puzzles/claims.ts';
 import { positionLines } from '../../../../features/puzzles/played-steps.ts';
 import { solutionOf, twinOf } from '../../../../features/puzzles/solution.ts';
 import { isAnswer } from '../../../../run/scenario/answer-list.ts';
+import { eveningStop } from '../../../../run/scenario/evening.ts';
 import { startEngine } from '../../../engine.ts';
 
 beforeAll(startEngine);
@@ -33,13 +34,15 @@ test.each(BUILT_IN_PUZZLES)('$name is complete', (entry) => {
   else expect(solutionOf(puzzle)).toHaveLength(entry.par ?? puzzle.fields.solve?.split(';').length ?? 0);
 });
 
-test('the evening does not offer the rule of Figure 8 before it has taught it', () => {
-  const [puzzle] = BUILT_IN_PUZZLES.filter(({ name }) => name === 'acknowledged-write').map(readBuiltIn);
-  const offered = (isOnEvening: boolean) =>
-    puzzle && ruleChoices(puzzle, isOnEvening).map(({ rule }) => rule);
-  expect(offered(false)).toContain('own-term-commit');
-  expect(offered(true)).not.toContain('own-term-commit');
-  expect(offered(true)).toHaveLength(4);
+test('the evening offers only rules that it has taught', () => {
+  for (const entry of BUILT_IN_PUZZLES) {
+    const taught = eveningStop('puzzle', entry.name)?.taught;
+    if (!taught) continue;
+    const offered = ruleChoices(readBuiltIn(entry), taught).map(({ rule }) => rule);
+    expect(taught, entry.name).toEqual(expect.arrayContaining(offered));
+    expect(offered, entry.name).toHaveLength(Math.min(4, taught.length));
+  }
+  expect(eveningStop('puzzle', 'acknowledged-write')?.taught).not.toContain('own-term-commit');
 });
 
 const IMPOSSIBLE = BUILT_IN_PUZZLES.filter(({ twin }) => twin !== null);
@@ -56,7 +59,8 @@ test.each(IMPOSSIBLE)('$name differs from its twin in one rule, and no other cho
   expect([goal, allowedText(twin?.allowed ?? [])]).toEqual([puzzle.fields.goal, allowedText(puzzle.allowed)]);
   const lines = positionLines(twin?.position ?? '');
   expect(lines.filter((line) => line !== `off ${puzzle.impossible}`)).toEqual(positionLines(puzzle.position));
-  const offered = [...ruleChoices(puzzle), ...ruleChoices(puzzle, true)].map(({ rule }) => rule);
+  const taught = eveningStop('puzzle', entry.name)?.taught;
+  const offered = [...ruleChoices(puzzle), ...ruleChoices(puzzle, taught)].map(({ rule }) => rule);
   for (const rule of new Set(offered)) {
     const without = twinOf({ ...puzzle, impossible: rule, fields: { ...puzzle.fields, solve } });
     const play = () => without && solutionOf(without);

@@ -11,6 +11,7 @@ import {
 import { ruleChoices } from '../../../../features/puzzles/claims.ts';
 import { searchPuzzle } from '../../../../features/puzzles/search.ts';
 import { solutionOf, twinOf } from '../../../../features/puzzles/solution.ts';
+import { eveningStop } from '../../../../run/scenario/evening.ts';
 import { startEngine } from '../../../engine.ts';
 import { sample } from '../../../sample.ts';
 
@@ -53,7 +54,8 @@ test.each(SEARCHED.filter(({ twin }) => twin !== null))(
   (entry) => {
     const puzzle = readBuiltIn(entry);
     const depth = isSmall(entry) ? 4 : (builtInPuzzle(entry.twin ?? '')?.par ?? 3);
-    const offered = [...ruleChoices(puzzle), ...ruleChoices(puzzle, true)].map(({ rule }) => rule);
+    const taught = eveningStop('puzzle', entry.name)?.taught;
+    const offered = [...ruleChoices(puzzle), ...ruleChoices(puzzle, taught)].map(({ rule }) => rule);
     for (const rule of new Set(offered)) {
       if (rule === puzzle.impossible) continue;
       const without = twinOf({ ...puzzle, impossible: rule });
