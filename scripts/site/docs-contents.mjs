@@ -40,6 +40,8 @@ export const CONTENTS = {
     'docs/reference/links.md': 'Link format',
     'docs/reference/flags.md': 'Commands and flags',
     'docs/reference/json.md': 'JSON output',
+    'docs/reference/programs.md': 'The protocol of programs',
+    'docs/reference/adapters.md': 'The protocol of adapters',
     'docs/reference/presets.md': 'System presets',
     'docs/reference/rules.md': 'Protocol rules',
     'docs/reference/keys.md': 'Keyboard shortcuts',

@@ -1,4 +1,4 @@
-// How the history tells what a lecturer has prepared from the *detours*, which are the moves that were made during the talk.
+// Separates a lecturer's prepared moves from the *detours*: the moves that were made during the talk.
 
 import { isContained } from './changes.ts';
 import {
