@@ -138,7 +138,7 @@ const PROPERTIES = /** @type {const} */ ([
   ],
   [
     'Leader Completeness',
-    'A committed entry is in the log of every leader of a later term.',
+    'An entry that is committed in a term is in the log of every leader of a later term.',
     'Voters refuse a candidate whose log is behind. A leader counts copies only for entries of its own term.',
   ],
   [

@@ -36,10 +36,13 @@ export function repairLook(checks: readonly LogCheck[], ui: Styled): Pick<LogsLo
       (top) =>
         svg`<rect x=${-outer.width / 2} y=${round(top)} width=${outer.width} height=${outer.height} rx="6" />`,
     );
-    // Between neighbours, a line in the middle joins the pair. Otherwise it would cross the entries between them.
-    const lineX = lower - upper < 1.5 * grid.row ? 0 : outer.width / 2;
+    // A line joins only neighbours, because it would cross the entries and labels between other logs.
+    const areNeighbours = lower - upper < 1.5 * grid.row;
+    const line = areNeighbours
+      ? svg`<path d="M0 ${round(upper + outer.height)}V${round(lower)}" />`
+      : nothing;
     return svg`${refusals}<g class=${classes('compared', latest.isMatch && 'matches')} transform=${translate({ x: columnCentre(latest.index, grid), y: 0 })}>
-      ${outlines}<path d="M${lineX} ${round(upper + outer.height)}V${round(lower)}" />
+      ${outlines}${line}
       ${label(answerOf(latest, ui), { x: 0, y }, ANSWER_SIZE, 'strong')}</g>`;
   };
   return { footer: ANSWER_LINE, overlay };

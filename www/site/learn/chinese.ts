@@ -56,8 +56,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'A leader creates at most one entry at each index. A follower accepts entries only if the one before them matches.':
     'Leader 在每个索引上至多创建一个条目。只有前一个条目一致，Follower 才接受新条目。',
   'Leader Completeness': 'Leader 完整性',
-  'A committed entry is in the log of every leader of a later term.':
-    '已提交的条目一定在之后每个任期的 Leader 的日志里。',
+  'An entry that is committed in a term is in the log of every leader of a later term.':
+    '在某个任期提交的条目，一定在之后每个任期的 Leader 的日志里。',
   'Voters refuse a candidate whose log is behind. A leader counts copies only for entries of its own term.':
     '投票者拒绝日志落后的 Candidate。Leader 只对本任期的条目统计副本数。',
   'State Machine Safety': '状态机安全性',
@@ -116,8 +116,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
     '没收到回复的写入也可能已经生效，客户端只能重发。节点会记住每个客户端的请求，重复的请求只应用一次。',
   'A client that gets no answer cannot know whether its write has taken effect, so it sends the write again. The client numbers its requests, and the servers record in a session which ones they have applied, so a repeated request takes effect only once (§8).':
     '客户端收不到回复时，无法知道写入是否已经生效，只能重发。客户端给每个请求编号，节点则在会话中记录哪些请求已经应用，所以重复的请求只生效一次（§8）。',
-  "The reply to C1's x=1 was lost, so C1 sent it again. It is in the log twice, but is applied once.":
-    'C1 写入 x=1 后，回复丢了，于是又发了一次。日志里有两条，但只应用一次。',
+  'C1 got no answer, so it sent x=1 again. It is in the log twice, but is applied once.':
+    'C1 没收到回复，于是又发了一次 x=1。日志里有两条，但只应用一次。',
 
   'Can a read be out of date?': '会读到旧数据吗？',
   'A leader can be replaced without knowing it. Before it answers a read, it asks a majority whether it still leads. A new leader answers no read until it has committed an entry of its own term.':

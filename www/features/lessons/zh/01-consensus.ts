@@ -106,6 +106,6 @@ export const LABELS = {
     '即使节点宕机、消息丢失，也能让各节点就同一份日志达成一致，这就叫**共识**。Raft 是实现共识的一种算法。',
   'C1 asks S1 to store x=1.': 'C1 请求 S1 写入 x=1。',
   'C1 writes x=2 and C2 writes x=3, both at the same moment.': 'C1 写入 x=2，同一时刻 C2 写入 x=3。',
-  'Raft assumes that a faulty server simply stops. It does not protect against a server that **lies** to the others.':
-    'Raft 假定出故障的节点只会停下来。如果有节点对其他节点**说谎**，Raft 是防不住的。',
+  'Raft assumes that a faulty server stops, and may restart with its disk intact. It does not protect against one that **lies**.':
+    'Raft 假定出故障的节点只会停下来，之后可能带着完好的磁盘重启。如果节点**说谎**，Raft 是防不住的。',
 };

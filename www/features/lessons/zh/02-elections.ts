@@ -21,16 +21,16 @@ export const LABELS = {
   'Terms are numbered periods of time, each with its own colour. A term begins with an election and has at most one leader.':
     'Raft 把时间分成一个个带编号的任期，图中用颜色区分。每个任期从选举开始，最多只有一个 Leader。',
   'another server votes for S3': '有其他节点投票给 S3',
-  "The vote goes to the first candidate that asks, unless that candidate's log is behind the voter's. A later lesson explains why.":
-    '谁先来拉票就投给谁，除非对方的日志比自己的落后。原因会在后面的课里讲。',
+  "A server votes for one candidate per term: the first that asks, unless its log is behind the voter's. A later lesson explains why.":
+    '每个任期，节点只投给一个 Candidate：谁先来就投给谁，除非对方的日志比自己的落后。原因会在后面的课里讲。',
   'there is a leader': '选出 Leader',
   'A majority of the votes': '获得多数票',
   'A majority has voted for S3, so S3 leads term 1. A second leader of term 1 would need three votes too, and there are only five.':
     '多数派投给了 S3，它成为任期 1 的 Leader。任期 1 要再出一个 Leader 也得有三票，可总共只有五票。',
   'Every new leader first appends a no-op. Each entry carries the term of the leader that created it, as a number and a colour.':
     '新 Leader 总是先追加一条空操作。每个条目都记着创建它的 Leader 的任期，图中用数字和颜色表示。',
-  "From now on, S3 sends a short message, a **heartbeat**, every 50 ms. It resets the followers' timers, so nobody runs for leader.":
-    '此后 S3 每 50 ms 发一条简短的消息，叫做**心跳**。心跳会重置 Follower 的计时器，于是没有节点再参选。',
+  "From now on, S3 sends a **heartbeat**, an AppendEntries without entries, every 50 ms. It resets the followers' timers.":
+    '此后 S3 每 50 ms 发一次**心跳**，也就是不带条目的 AppendEntries。心跳会重置 Follower 的计时器。',
   'all servers follow S3': '所有节点都跟随 S3',
   'A timer runs out too early': '计时器提前走完',
   "S3 is healthy. Suppose S1's timer runs out anyway, and S1 asks for votes in term 2. What does S3 do?":
@@ -75,13 +75,13 @@ export const LABELS = {
     '没有了心跳，计时器会一直倒数。最先走完的节点发起选举。',
   'A new term, a new leader': '新任期，新 Leader',
   'Another server timed out and won a later term. After a leader crash, this takes about one election timeout.':
-    '另一个节点超时，并在更高的任期当选。从 Leader 宕机到现在，大约过了一个选举超时时间。',
+    '另一个节点超时，并在更高的任期当选。Leader 宕机后，这个过程大约需要一个选举超时时间。',
   'S3 becomes a **candidate**. It raises its **term** from 0 to 1, votes for itself, and sends the others a *RequestVote* message.':
     'S3 成为 **Candidate**（候选人）。它把自己的**任期**从 0 加到 1，先投自己一票，再给其他节点发 RequestVote 消息拉票。',
-  'A server that sees a higher term adopts it, and it refuses requests from a lower term. It has one vote per term.':
-    '节点在消息中看到更高的任期，就立即进入这个任期；来自更低任期的请求则一律拒绝。每个任期它只能投一票。',
-  'A server also restarts its timer when it votes or runs for leader. That gives the election time to finish.':
-    '节点投票或参选时，也会重置自己的计时器，好给这次选举留出时间。',
+  "Every message has its sender's term. A server that sees a higher term adopts it as a follower, and it refuses lower terms.":
+    '每条消息都带着发送方的任期。节点看到更高的任期，就进入该任期并成为 Follower；更低任期的请求则一律拒绝。',
+  'A server also restarts its timer when it grants a vote or runs for leader. If the timer runs out again, a new election begins.':
+    '节点投出一票或自己参选时，也会重置计时器。计时器再次走完，就开始新一轮选举。',
   'Cause a tie': '制造平局',
   'What if the timeouts were not random? Crash all five servers, and restart them together with equal timeouts.':
     '如果超时不是随机的呢？先让五个节点全部宕机，再用相同的超时同时重启它们。',
@@ -106,11 +106,11 @@ export const LABELS = {
   'Random, 150 to 300 ms': '随机，150 到 300 ms',
   'The timeouts are still equal, so the servers keep running at the same moment.':
     '超时仍然相同，所以各节点还是同时参选。',
-  'At its next election, each server picks a timeout of its own. Then one of them will be first.':
-    '下次参选时，每个节点会各自选一个超时。之后就会有一个节点抢先。',
+  'At its next election, each server picks a timeout of its own. Then one of them is usually first.':
+    '下次参选时，每个节点会各自选一个超时。之后多半会有一个节点抢先。',
   'Random timeouts break ties': '随机超时打破平局',
   'One server timed out first, and won. A candidate that hears from the leader of its term gives up, and becomes a follower.':
     '有一个节点最先超时，于是当选。Candidate 收到本任期 Leader 的消息后，就放弃竞选，成为 Follower。',
-  'During the tie, the cluster took no writes, but nothing went wrong. Timing affects only **availability**, never **safety**.':
-    '平局期间集群无法写入，但没有出任何错。时序只影响**可用性**，从不影响**安全性**。',
+  'During the tie, no write could succeed, but nothing went wrong. Timing affects **availability**, never the **safety** of the log.':
+    '平局期间无法写入，但没有出任何错。时序只影响**可用性**，从不影响日志的**安全性**。',
 };

@@ -52,16 +52,16 @@ export const LABELS = {
     'S3 退到了条目 1，S5 有这一条，于是接受了它后面的条目。',
   "AppendEntries also carries S3's commit index, 5. S5 follows it only up to entry 2, the last one that it knows to match.":
     'AppendEntries 还带着 S3 的提交索引 5。S5 只跟到条目 2，因为它只能确定到这一条为止是一致的。',
-  'The triangle below a log is its **matchIndex**: S3 *knows* that the log matches up to there. S3 counts copies with it.':
-    '日志下方的三角形是它的 **matchIndex**：S3 确知这份日志到那里为止与自己一致，并据此统计副本数。',
+  'The triangle below a log is its **matchIndex**: how far S3 *knows* that the log matches. It starts at 0, and rises with each success.':
+    '日志下方的三角形是它的 **matchIndex**：S3 确知这份日志到哪里为止与自己一致。它从 0 开始，每成功一次就前进。',
   'S5 has every entry': 'S5 有了全部条目',
   Repaired: '修好了',
-  "S5's log now matches the leader's. S5 accepted each entry only after checking the one before it.":
-    'S5 的日志已和 Leader 的一致。每个条目都是在前一条通过检查之后才被接受的。',
+  "S5's log now matches. Each entry was accepted only after a check of the one before, and a leader creates one entry per index.":
+    'S5 的日志已经一致。每个条目都是在前一条通过检查后才被接受的，而一个 Leader 在每个索引上只创建一个条目。',
   'So if two logs have an entry with the same index and term, they are identical up to that entry. This is **Log Matching**.':
     '因此，两份日志只要有一个条目的索引和任期都相同，到这个条目为止就完全相同。这叫**日志匹配**。',
-  'A message can arrive late, or twice. So a follower skips entries that it already has, and removes only those that conflict.':
-    '消息可能迟到，也可能重复。所以 Follower 会跳过已有的条目，只删除有冲突的条目。',
+  'A message can arrive late, or twice. So a follower skips entries that it has, and removes nothing unless an entry conflicts.':
+    '消息可能迟到，也可能重复。所以 Follower 会跳过已有的条目，没有冲突就什么也不删。',
   'Make a server remove an entry': '让节点删掉一个条目',
   'So far, the repair has only added entries. Which moves make a server remove one?':
     '到目前为止，修复只是在添加条目。怎样操作才能让某个节点删掉一个条目？',
@@ -96,8 +96,8 @@ export const LABELS = {
   'The leader reaches a majority, so it can commit its entries. Only an uncommitted entry can be removed.':
     'Leader 能联系上多数节点，所以它的条目都能提交。只有未提交的条目才可能被删除。',
   "The leader's log wins": '以 Leader 的日志为准',
-  'A follower removes the conflicting entry and all after it. None of them was committed, because a leader has every committed entry.':
-    'Follower 会删掉冲突的条目及其后的所有条目。它们都没有提交过，因为 Leader 持有全部已提交的条目。',
+  'A follower removes the conflicting entry and all after it. No committed entry is lost: the newest leader has them all.':
+    'Follower 会删掉冲突的条目及其后的所有条目。已提交的条目不会丢，因为最新的 Leader 全都有。',
   'Only followers do that. A leader never removes or changes its own entries: this is **Leader Append-Only**.':
     '只有 Follower 会这样做。Leader 从不删除或修改自己的条目，这叫 **Leader 只追加**。',
   'S5 crashes.': 'S5 宕机。',

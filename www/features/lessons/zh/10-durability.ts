@@ -41,8 +41,8 @@ export const LABELS = {
     '日志也还在，但提交索引和 `x` 的值只在内存里。刚重启时，`x` 是多少？',
   'all three are back': '三个节点都恢复',
   'None has a value': '都没有值',
-  'No server remembers that `x=1` was committed, so none may apply it yet.':
-    '没有节点记得 `x=1` 已经提交，所以谁都还不能应用它。',
+  'The commit index restarts at 0. No server remembers that `x=1` was committed, so none may apply it yet.':
+    '提交索引从 0 重新开始。没有节点记得 `x=1` 已经提交，所以谁都还不能应用它。',
   'Only S1 has 1': '只有 S1 是 1',
   'S1 knew that `x=1` was committed, but only in memory. Now it is a follower that knows no more than the others.':
     'S1 本来知道 `x=1` 已提交，但只记在内存里。现在它是 Follower，知道的并不比别人多。',
