@@ -27,6 +27,8 @@ const ON_SHELVES: LogLayer = {
     const view = { ...whole, grid };
     const onShelf = (isDisk: boolean, content: unknown) =>
       svg`<g class="shelved" transform=${translate({ x: 0, y: shelfTop(isDisk, whole.grid) })}>${content}</g>`;
+    // The commit index is in memory, so a stopped server knows of no committed entry.
+    const shown = server.up ? server : { ...server, committedAtStop: 0 };
     // Each entry keeps its element, so that the browser animates its drop.
     const entries = repeat(
       server.log.filter(({ index }) => isInView(index, grid)),
@@ -34,7 +36,7 @@ const ON_SHELVES: LogLayer = {
       (cell) =>
         onShelf(
           isOnDisk(cell.index, server),
-          svg`<g transform=${translate(cellAt(cell.index, grid))}>${entry(cell, server, view)}</g>`,
+          svg`<g transform=${translate(cellAt(cell.index, grid))}>${entry(cell, shown, view)}</g>`,
         ),
     );
     const snapshot = onShelf(true, ENTRIES.draw({ ...server, log: [] }, view));

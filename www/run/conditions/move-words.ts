@@ -5,7 +5,7 @@ import { scopeText } from '../../base/engine/settings.ts';
 import type { Phrase } from '../../base/translations/phrase.ts';
 import { translatable } from '../../base/translations/t.ts';
 import type { Command, Setting } from '../../generated/engine.ts';
-import { duration } from '../explain/format.ts';
+import { duration, durationRange } from '../explain/format.ts';
 import { isRead } from '../explain/operation.ts';
 import { phraseOf } from '../explain/phrases.ts';
 import { VERBS, type Verb } from '../explain/verbs.ts';
@@ -81,7 +81,11 @@ function settingInWords({ name, scope, value }: Setting): Phrase | undefined {
     return phraseOf(value === 'on' ? 'switched PreVote on' : 'switched PreVote off');
   const noun = SETTING_NOUNS[name];
   const isTime = typeof value === 'object';
-  if (!noun || (isTime && (value.minUs !== value.maxUs || value.rare))) return undefined;
+  if (!noun || (isTime && value.rare)) return undefined;
   const what = scope ? phraseOf('# of #|setting', phraseOf(noun), scopeText(scope)) : phraseOf(noun);
-  return phraseOf('set # to #|past', what, isTime ? duration(value.minUs) : String(value));
+  return phraseOf(
+    'set # to #|past',
+    what,
+    isTime ? durationRange([value.minUs, value.maxUs]) : String(value),
+  );
 }

@@ -15,7 +15,7 @@ const SOLUTIONS: Readonly<Record<string, string | null>> = {
   'longest-log': '1 S3 S4 S5; 2 S3 S4 S5',
   'mixed-log': null,
   'same-term': null,
-  'lying-disk': '1 S1 S2; 2 S2; 3 S2; 4 S3 all; 5 S3 all',
+  'one-disk': '1 S1; 2 S3 all; 3 S3 all',
   'late-message': '3 S1 S2; 1 S2 S3; 2 S2 S3',
   'fresh-leader': '1 S1 S2; 2 S1 S3; 3 S2 S1 S3; 4 S2',
   'figure-8': '1 S5 all; 1 S1 all; 2 S1 S3; 1 S5 all; 2 S5 all',

@@ -40,11 +40,11 @@ const SPARED_FILES = /\{url:["`](?![^}]*up-to-date-vote)(questions|start)\/[^}]*
 function publish(release: number): void {
   for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true });
   mkdirSync(join(folder, 'assets'));
-  for (const name of ['start', 'docs', 'learn', 'questions', 'search'])
+  for (const name of ['start', 'docs', 'figures', 'learn', 'questions', 'search'])
     cpSync(join(SITE, name), join(folder, name), { recursive: true });
-  // The answers' own scripts are copied as they are.
+  // The scripts of the answers and the figures are copied as they are.
   const renamed = (text: string) =>
-    text.replace(/(?<!questions\/[\w-]*)-([\w-]{8})\.js\b/g, `-$1.${release}.js`);
+    text.replace(/(?<!(?:questions|figures)\/[\w-]*)-([\w-]{8})\.js\b/g, `-$1.${release}.js`);
   for (const name of [
     'index.html',
     'sw.js',

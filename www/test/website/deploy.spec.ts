@@ -60,7 +60,7 @@ test.beforeAll(async () => {
     build: { outDir: join(second, 'embed') },
   });
   if (mode === DRAFT.mode) await copyLateModules(second);
-  for (const name of ['start', 'docs', 'learn', 'questions', 'search'])
+  for (const name of ['start', 'docs', 'figures', 'learn', 'questions', 'search'])
     cpSync(join(SITE, name), join(second, name), { recursive: true });
   await writeServiceWorker(second);
   mkdirSync(join(folder, 'host'));

@@ -80,6 +80,17 @@ test('Learn leads to a lesson, a topic’s page and a puzzle, and shows the prog
   await expect(page.locator('[data-puzzle=new-leader]')).toBeVisible();
 });
 
+test('the gallery plays a figure, and its code names this copy of the website', async ({ page }) => {
+  await page.goto(site);
+  await page.getByRole('link', { name: 'Figures', exact: true }).click();
+  await expect(page).toHaveURL(`${site}figures/`);
+  await page.goto(`${site}figures/#election`);
+  await expect(page.locator('#election raft-playground .figure-link a')).toBeVisible();
+  await page.locator('#election').getByRole('link', { name: 'Embed' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Copy Markdown' }).click();
+  await expect(page.locator('.share-script')).toContainText(`${site}embed/markdown.js`);
+});
+
 test('a blog on another origin shows the element and a frame', async ({ page }) => {
   await page.goto(blog);
   await expect(firstServer(page)).toBeVisible();

@@ -89,7 +89,8 @@ export const LABELS = {
   'Restart all, with 200 ms each': '全部重启，超时都设为 200 ms',
   'The timeouts are still random, so one server usually asks for votes well before the others.':
     '超时仍是随机的，所以多半会有一个节点抢先拉票。',
-  'All timeouts are equal. Watch the timers run out.': '所有超时都一样了。看看计时器走完时会怎样。',
+  'All timeouts are equal. Let time run, and count the elections.':
+    '所有超时都一样了。让时间继续走，数数有几次选举。',
   'Crash all five': '让五个节点都宕机',
   'All five are down. If they restart together, their timers start together.':
     '五个节点都宕机了。让它们同时重启，计时器就会同时开始。',
@@ -104,13 +105,13 @@ export const LABELS = {
   '100 ms for all': '都是 100 ms',
   '300 ms for all': '都是 300 ms',
   'Random, 150 to 300 ms': '随机，150 到 300 ms',
-  'The timeouts are still equal, so the servers keep running at the same moment.':
+  'The timeouts are still equal, so the servers still run for leader at the same moment.':
     '超时仍然相同，所以各节点还是同时参选。',
-  'At its next election, each server picks a timeout of its own. Then one of them is usually first.':
-    '下次参选时，每个节点会各自选一个超时。之后多半会有一个节点抢先。',
+  'At its next election, each server picks a timeout of its own. Let time run until one is first.':
+    '下次参选时，每个节点会各自选一个超时。让时间继续走，直到有节点抢先。',
   'Random timeouts break ties': '随机超时打破平局',
-  'One server timed out first, and won. A candidate that hears from the leader of its term gives up, and becomes a follower.':
-    '有一个节点最先超时，于是当选。Candidate 收到本任期 Leader 的消息后，就放弃竞选，成为 Follower。',
-  'During the tie, no write could succeed, but nothing went wrong. Timing affects **availability**, never the **safety** of the log.':
-    '平局期间无法写入，但没有出任何错。时序只影响**可用性**，从不影响日志的**安全性**。',
+  "One server timed out first, and won. If a rival is still a candidate, the winner's first heartbeat makes it a follower.":
+    '有一个节点最先超时，于是当选。如果还有别的 Candidate，它一收到当选者的心跳就会变回 Follower。',
+  'During the tie, writes had to wait, but no data was harmed. Timing affects **availability**, never the **safety** of the log.':
+    '平局期间写入只能等待，但数据毫发无损。时序只影响**可用性**，从不影响日志的**安全性**。',
 };

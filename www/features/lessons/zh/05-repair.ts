@@ -27,8 +27,8 @@ export const LABELS = {
   'S3 starts by assuming that every log matches its own. It tracks the next entry to send to each follower: the **nextIndex**.':
     'S3 先假定所有日志都和自己的一致。它为每个 Follower 记着下一条该发的条目，这就是 **nextIndex**。',
   'S5 restarts': 'S5 重启',
-  'Soon S5 restarts, and S3 tries to continue from entry 5. What does S5 do?':
-    'S5 马上会重启，S3 试着从条目 5 接着发。S5 会怎么做？',
+  'Soon S5 restarts with its log, but without its commit index. S3 tries to continue from entry 5. What does S5 do?':
+    'S5 马上会重启，日志还在，提交索引却忘了。S3 试着从条目 5 接着发。S5 会怎么做？',
   'S5 has answered': 'S5 作出回复',
   'It leaves a gap for 2 to 4': '给 2 到 4 留出空位',
   'A log never has a gap. So a follower that has an entry also has everything before it, and the leader relies on that.':
@@ -52,8 +52,8 @@ export const LABELS = {
     'S3 退到了条目 1，S5 有这一条，于是接受了它后面的条目。',
   "AppendEntries also carries S3's commit index, 5. S5 follows it only up to entry 2, the last one that it knows to match.":
     'AppendEntries 还带着 S3 的提交索引 5。S5 只跟到条目 2，因为它只能确定到这一条为止是一致的。',
-  'The triangle below a log is its **matchIndex**: how far S3 *knows* that the log matches. It starts at 0, and rises with each success.':
-    '日志下方的三角形是它的 **matchIndex**：S3 确知这份日志到哪里为止与自己一致。它从 0 开始，每成功一次就前进。',
+  'The triangle ▲ below a log is its **matchIndex**: how far S3 *knows* that it matches. It starts at 0, and rises with each success.':
+    '日志下方的三角形 ▲ 是它的 **matchIndex**：S3 确知它到哪里为止与自己一致。它从 0 开始，每成功一次就前进。',
   'S5 has every entry': 'S5 有了全部条目',
   Repaired: '修好了',
   "S5's log now matches. Each entry was accepted only after a check of the one before, and a leader creates one entry per index.":

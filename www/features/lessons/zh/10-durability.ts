@@ -67,8 +67,8 @@ export const LABELS = {
   'Only slower disks': '只是磁盘更慢',
   'Votes are not saved to disk': '投票不写入磁盘',
   'Servers reply before fsync': '节点先回复，再 fsync',
-  'Servers still sync an entry before they acknowledge it. C1 hears of no success until it is on disk.':
-    '节点仍然先落盘再确认。条目没落盘，C1 就不会收到成功的回复。',
+  'No acknowledged write is lost. C1 hears of no success until its entry is on the disks of a majority.':
+    '没有已确认的写入丢失。条目在多数节点上落盘之前，C1 不会收到成功的回复。',
   'The power has to fail after C1 gets its reply, but before any fsync ends. The replay does that.':
     '断电必须发生在 C1 收到回复之后、任何 fsync 完成之前。重放会做到这一点。',
   'Acknowledged and lost': '确认了，却丢了',
