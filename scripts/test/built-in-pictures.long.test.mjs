@@ -65,8 +65,8 @@ function cases() {
       4 * n,
     );
   return [
-    ...sample(charts, 4),
-    ...sample(FILES, 5).map((file, n) => [file, inTurn(waysOf(file), n)]),
+    ...sample(charts, 8),
+    ...sample(FILES, 15).map((file, n) => [file, inTurn(waysOf(file), n)]),
     ...WAYS.map((way, n) => [fileFor(way, n), way]),
   ];
 }

@@ -197,7 +197,7 @@ async function expectMerge(a: Browser, b: Browser): Promise<Browser> {
 
 const SEEDS = Array.from({ length: 28 }, (_, i) => i + 1);
 
-test.each(sample(SEEDS, 14))('seed %i loses nothing, and both browsers end alike', async (seed) => {
+test.each(sample(SEEDS, 28))('seed %i loses nothing, and both browsers end alike', async (seed) => {
   const pick = picker(seed);
   let [a, b] = [newBrowser(), newBrowser()];
   for (let exchange = 0; exchange < 2; exchange++) {

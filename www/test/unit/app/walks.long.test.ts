@@ -13,7 +13,7 @@ import { longest } from '../../../stage/state/narration.ts';
 import { PAST_EVENTS } from '../../../stage/state/narration-builder.ts';
 import { stagePanelOf } from '../../../stage/state/state.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../../drawn-page.ts';
-import { inTurn, type Pick, picker } from '../../sample.ts';
+import { inTurn, type Pick, picker, sample } from '../../sample.ts';
 
 beforeAll(loadPage);
 
@@ -191,7 +191,7 @@ const cases = Object.entries(WALKS).flatMap(([name, walk], at) =>
   Array.from({ length: SEEDS }, (_, n) => [name, 100 * (FIRST + n) + at, walk] as const),
 );
 
-test.each(cases)(
+test.each(sample(cases, 2))(
   'a link draws what its sender saw: %s, seed %i',
   async (name, seed, [start, mostly]) => {
     const pick = picker(seed);

@@ -317,7 +317,7 @@ function checkRun(session: Session): void {
 }
 
 describe('the chain from each answer leads back to its request, the notes are true, and no texts collide', () => {
-  test.each(sample([...scenarioTexts(), ...brokenScenarioTexts()], 4))('$name', ({ text }) =>
+  test.each(sample([...scenarioTexts(), ...brokenScenarioTexts()], 12))('$name', ({ text }) =>
     checkRun(played(text)),
   );
 
@@ -340,7 +340,7 @@ describe('the chain from each answer leads back to its request, the notes are tr
   test.each(
     sample(
       Array.from({ length: 120 }, (_, seed) => seed),
-      13,
+      39,
     ),
   )('random run %i', (seed) => {
     const random = randomOf(seed);

@@ -56,7 +56,7 @@ test('every field has a large valid value', () => {
 // A lesson needs animation frames, and a question has no run. The browser tests open those.
 const IN_FREE_PLAY = LARGE_SCENES.filter((scene) => !('lesson' in scene || 'logs' in scene));
 
-test.each(sample(IN_FREE_PLAY, 12).map((scene) => [summaryOf(scene), scene] as const))(
+test.each(sample(IN_FREE_PLAY, 24).map((scene) => [summaryOf(scene), scene] as const))(
   '%s',
   async (_, scene) => {
     const page = await figure(scene);

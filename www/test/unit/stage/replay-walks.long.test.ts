@@ -292,7 +292,7 @@ async function act(page: EditedPage, pick: Pick, isOn: boolean): Promise<boolean
   return !agrees;
 }
 
-test.each(seeds(3))(
+test.each(sample(seeds(3), 3))(
   'walk %i: move by move, no card, drag, key or edit releases the timers unannounced',
   async (seed) => {
     const [page, pick] = [editedRun(), picker(2000 + seed)];
@@ -331,30 +331,33 @@ test.each(seeds(3))(
   },
 );
 
-test.each(PACES)('nine in ten replays of five %s moves reach their end under other rules', async (pace) => {
-  const runs = seeds(20);
-  const complete = { 'pre-vote': 0, 'check-quorum': 0, leases: 0 };
-  for (const seed of runs) {
-    const [page, pick] = [editedRun(), picker(1000 + seed)];
-    for (let n = 0; n < 5; n++) makeMove(page, pick, pace);
-    for (const rule of RULE_OPTIONS) {
-      await page.edit(switching(rule, page));
-      expect(rulesOf(page.session().scenario())).toEqual([rule]);
-      if (page.moves().length === 5) complete[rule] += 1;
-      await page.undo();
+test.each(sample(PACES, 2))(
+  'nine in ten replays of five %s moves reach their end under other rules',
+  async (pace) => {
+    const runs = seeds(20);
+    const complete = { 'pre-vote': 0, 'check-quorum': 0, leases: 0 };
+    for (const seed of runs) {
+      const [page, pick] = [editedRun(), picker(1000 + seed)];
+      for (let n = 0; n < 5; n++) makeMove(page, pick, pace);
+      for (const rule of RULE_OPTIONS) {
+        await page.edit(switching(rule, page));
+        expect(rulesOf(page.session().scenario())).toEqual([rule]);
+        if (page.moves().length === 5) complete[rule] += 1;
+        await page.undo();
+      }
+      page.session().free();
     }
-    page.session().free();
-  }
-  if (process.env.SWEEP) console.log(`Complete replays of ${runs.length} ${pace} runs:`, complete);
-  const total = Object.values(complete).reduce((sum, count) => sum + count);
-  expect(total / (runs.length * RULE_OPTIONS.length)).toBeGreaterThanOrEqual(0.9);
-});
+    if (process.env.SWEEP) console.log(`Complete replays of ${runs.length} ${pace} runs:`, complete);
+    const total = Object.values(complete).reduce((sum, count) => sum + count);
+    expect(total / (runs.length * RULE_OPTIONS.length)).toBeGreaterThanOrEqual(0.9);
+  },
+);
 
 // Steps that were written by hand keep their servers, and not their roles. fork-replays.test.ts replays those.
 const TIMED = [...scenarioTexts(), ...brokenScenarioTexts()].filter(
   ({ text }) => !/^move-by-move$/m.test(text),
 );
-const BUILT_IN = sample(TIMED, 7).map((entry, n) => ({
+const BUILT_IN = sample(TIMED, 21).map((entry, n) => ({
   ...entry,
   n,
 }));

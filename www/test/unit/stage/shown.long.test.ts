@@ -168,7 +168,7 @@ test.each(SEEDS)(
   },
 );
 
-test.each(sample(scenarioTexts(), 16))(
+test.each(sample(scenarioTexts(), 32))(
   'in $name, each sentence is still true just before it goes',
   ({ text }) => {
     const page = stage(text, 0);

@@ -132,7 +132,7 @@ describe('the words of a storyboard', () => {
     [/^S\d has entry (\d+)/, ({ lastIndex }, n) => lastIndex >= n],
   ];
 
-  test.each(sample(RULES, 9).map(([rule]) => rule))(
+  test.each(sample(RULES, 27).map(([rule]) => rule))(
     'without %s have each command, and fit their pictures',
     (rule) => {
       const run = find(rule);

@@ -439,7 +439,10 @@ function overwrite(tab: EditorTab, text: string, userEvent: string): void {
   tab.input(text, userEvent);
 }
 
-const SEEDS = Array.from({ length: 8 * Number(process.env.SWEEP ?? 1) }, (_, seed) => seed);
+const SEEDS = Array.from(
+  { length: process.env.SWEEP ? 8 * Number(process.env.SWEEP) : 2 },
+  (_, seed) => seed,
+);
 
 test.each(SEEDS)('a random walk in two tabs loses no text: seed %i', async (seed) => {
   const pick = picker(seed);

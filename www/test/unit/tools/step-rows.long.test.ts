@@ -89,7 +89,7 @@ test.each([
   }
 });
 
-test.each(sample(readdirSync('examples/steps'), 4))(
+test.each(sample(readdirSync('examples/steps'), 12))(
   'the rows of %s agree with the trace, and have cards',
   async (file) => {
     const text = readFileSync(`examples/steps/${file}`, 'utf8');

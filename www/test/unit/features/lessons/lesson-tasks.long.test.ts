@@ -213,7 +213,7 @@ function solve({ dispatch, state }: LessonPage, solution: string): void {
 }
 
 describe('a task is complete when its goal is reached, no matter how', () => {
-  test.each(sample(OTHER_SOLUTIONS, 4))('%s, step %i: %s', { timeout: 0 }, async (name, step, solution) => {
+  test.each(sample(OTHER_SOLUTIONS, 8))('%s, step %i: %s', { timeout: 0 }, async (name, step, solution) => {
     const page = await openLesson(name);
     goToStep(page, step - 1);
     expect(page.progress().lesson?.steps[step - 1]?.goal?.isTask, 'is a task').toBe(true);
@@ -315,7 +315,7 @@ const PUZZLES: readonly (readonly [lesson: string, step: number, solution: strin
   ['18-two-phase-commit', 9, ['Restart S1'], ['Reboot', 'Write']],
 ];
 
-describe.each(PUZZLES)('the task of %s', (name, step, solution, useless) => {
+describe.each(sample(PUZZLES, 3))('the task of %s', (name, step, solution, useless) => {
   async function atTask(): Promise<LessonPage> {
     const page = await openLesson(name);
     goToStep(page, step - 1);

@@ -38,7 +38,7 @@ const SEEDS = Array.from({ length: 500 }, (_, i) => i + 1);
 /** The means of the default settings. */
 const [WITHIN_REGION_US, DISK_US] = [500, 2100];
 
-test.each(sample(SEEDS, 50))(
+test.each(sample(SEEDS, 100))(
   'the layout of seed %i has the latencies and the survivals of the oracle',
   (seed) => {
     const pick = picker(seed + 1000);

@@ -107,7 +107,7 @@ const MOVES: readonly (readonly RegExp[])[] = [
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
 
-test.each(sample(SEEDS, 15))(
+test.each(sample(SEEDS, 30))(
   'no message is faster than the distance between its regions, with seed %i',
   async (seed) => {
     const pick = picker(seed);

@@ -109,7 +109,7 @@ function expectRunOfText({ shown, atUs }: HistoryTab): void {
 
 const view = (tab: HistoryTab) => ({ list: tab.list(), atUs: tab.atUs, text: tab.shown.text() });
 
-test.each(sample(numbers(120), 40))('walk %i loses no move, and Redo takes back each Undo', async (seed) => {
+test.each(sample(numbers(120), 120))('walk %i loses no move, and Redo takes back each Undo', async (seed) => {
   const pick = picker(seed);
   const tab = await HistoryTab.open();
   const path: string[] = [];
