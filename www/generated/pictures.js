@@ -198,23 +198,15 @@ var pictures = (function(exports) {
 		{
 			"slug": "elections",
 			"title": "Elections",
-			"items": [
-				{
-					"name": "quiet-election",
-					"title": "A quiet election",
-					"isListed": true
-				},
-				{
-					"name": "same-term",
-					"title": "Two winners",
-					"isListed": true
-				},
-				{
-					"name": "split-vote",
-					"title": "A wasted term",
-					"isListed": true
-				}
-			]
+			"items": [{
+				"name": "quiet-election",
+				"title": "A quiet election",
+				"isListed": true
+			}, {
+				"name": "split-vote",
+				"title": "A wasted term",
+				"isListed": true
+			}]
 		},
 		{
 			"slug": "partitions",
@@ -269,6 +261,36 @@ var pictures = (function(exports) {
 				{
 					"name": "exam-logs",
 					"title": "The exam question",
+					"isListed": true
+				}
+			]
+		},
+		{
+			"slug": "repair",
+			"title": "Log repair and snapshots",
+			"items": [{
+				"name": "mixed-log",
+				"title": "A mixed log",
+				"isListed": true
+			}]
+		},
+		{
+			"slug": "disks",
+			"title": "Crashes and disks",
+			"items": [
+				{
+					"name": "same-term",
+					"title": "Two winners",
+					"isListed": true
+				},
+				{
+					"name": "one-disk",
+					"title": "One disk",
+					"isListed": true
+				},
+				{
+					"name": "lying-disk",
+					"title": "A lying disk",
 					"isListed": true
 				}
 			]
@@ -340,28 +362,6 @@ var pictures = (function(exports) {
 					"isListed": true
 				}
 			]
-		},
-		{
-			"slug": "repair",
-			"title": "Log repair and snapshots",
-			"items": [{
-				"name": "mixed-log",
-				"title": "A mixed log",
-				"isListed": true
-			}]
-		},
-		{
-			"slug": "disks",
-			"title": "Crashes and disks",
-			"items": [{
-				"name": "one-disk",
-				"title": "One disk",
-				"isListed": true
-			}, {
-				"name": "lying-disk",
-				"title": "A lying disk",
-				"isListed": true
-			}]
 		},
 		{
 			"slug": "membership",
@@ -1540,7 +1540,7 @@ var pictures = (function(exports) {
 	/** Commas always separate items. `、` and semicolons can also be part of a text, as in `S1=甲、乙` or `A;B, C`. */
 	function itemsOf(list) {
 		const items = list.match(/(?:\\.|[^,，、;；])+/g) ?? [];
-		const withKeys = items.filter((item) => KEY.test(item)).length;
+		const withKeys = items.filter((item) => KEY$1.test(item)).length;
 		if (withKeys === items.length || withKeys === 0 && !list.includes(", ")) return items;
 		return list.match(/(?:\\.|[^,，])+/g) ?? [];
 	}
@@ -1550,7 +1550,7 @@ var pictures = (function(exports) {
 		if (items.length > (keyAt ? MAX_TEXTS.names : MAX_TEXTS.labels)) return void 0;
 		const texts = /* @__PURE__ */ new Map();
 		for (const item of items) {
-			const stated = KEY.exec(item)?.[0] ?? (keyAt ? void 0 : ESCAPED_KEY.exec(item)?.[0]);
+			const stated = KEY$1.exec(item)?.[0] ?? (keyAt ? void 0 : ESCAPED_KEY.exec(item)?.[0]);
 			const key = stated ?? keyAt?.(texts.size);
 			const written = stated === void 0 ? item : item.slice(stated.length + 1);
 			const text = unescaped$1(written);
@@ -1559,7 +1559,7 @@ var pictures = (function(exports) {
 		}
 		return Object.fromEntries(texts);
 	}
-	var LONGEST_LABEL, MAX_TEXTS, MAX_BUTTONS, LONGEST_BUTTON, escaped, KEY, ESCAPED_KEY, unescaped$1, TEXTS_IN_YAML, LABELS$1, NAMES$2, FOLLOW, LABELLED_IN_YAML, BUTTONS, MAX_CASES, CASES, SLIDER_RANGE, SLIDER, PARTS$2, HIDE;
+	var LONGEST_LABEL, MAX_TEXTS, MAX_BUTTONS, LONGEST_BUTTON, escaped, KEY$1, ESCAPED_KEY, unescaped$1, TEXTS_IN_YAML, LABELS$1, NAMES$2, FOLLOW, LABELLED_IN_YAML, BUTTONS, MAX_CASES, CASES, SLIDER_RANGE, SLIDER, PARTS$2, HIDE;
 	var init_figure_formats = __esmMin((() => {
 		init_show();
 		init_server_names();
@@ -1577,7 +1577,7 @@ var pictures = (function(exports) {
 		LONGEST_BUTTON = 2e3;
 		escaped = (text) => text.replace(/[\\,，、;；=＝]/g, "\\$&");
 		/** The key of an item. The full-width equals sign can also be part of a name, so it counts only after an ASCII key. */
-		KEY = /^[^\\=]*(?==)|^[\s!-[\]-~]+(?=＝)/;
+		KEY$1 = /^[^\\=]*(?==)|^[\s!-[\]-~]+(?=＝)/;
 		/** The key of a label can have escapes too. In a list of names, such an item is a name without a key. */
 		ESCAPED_KEY = /^(?:\\.|[^\\=])*(?==)/;
 		unescaped$1 = (text) => text.trim().replace(/\\([\\,，、;；=＝])/g, "$1");
@@ -3555,7 +3555,7 @@ isOn: optional("figure", FLAG) },
 	var elect = ({ frame, only }) => one$1("Which server runs for leader?", only(candidatesFor(frame, "elect")), (id) => withPeers(frame, id, "Which servers does # ask for a vote?", {
 		all: ["elect", id],
 		some: ["electBy", id],
-		note: "If its term is too low to win, it runs again in a higher one."
+		note: "If they have already voted in its term, or have a later one, it tries again in a new term."
 	}));
 	var replicate = ({ frame, only }) => one$1("Which leader replicates its log?", only(candidatesFor(frame, "replicate")), (id) => withPeers(frame, id, "Which servers get the log of #?", {
 		all: ["replicate", id],
@@ -4062,8 +4062,8 @@ isOn: optional("figure", FLAG) },
 		[/^gave-up$/, "a client has given up on a write"],
 		[/^stored-unknown$/, "a write has been applied although its client gave up"],
 		[/^lost-write$/, "an acknowledged write is in no log"],
-		[/^linearizable$/, "no client has got an outdated or impossible result"],
-		[/^not-linearizable$/, "a client gets an outdated or impossible result"],
+		[/^linearizable$/, "no client has got a wrong result, such as an outdated value"],
+		[/^not-linearizable$/, "a client gets a wrong result, such as an outdated value"],
 		[/^no-violation$/, "all of Raft’s guarantees hold"],
 		[/^setting (.+)$/, "the setting “#” is in force"],
 		[/^equal-timeouts$/, "all election timeouts are equal"],
@@ -4179,7 +4179,7 @@ isOn: optional("figure", FLAG) },
 		MonotonicCommit: "a server’s commit index has decreased",
 		QuorumDurability: "a committed entry is not on the disks of a majority",
 		ConfigurationOverlap: "a membership change has begun too early, or changes too much",
-		Linearizability: "a client gets an outdated or impossible result"
+		Linearizability: "a client gets a wrong result, such as an outdated value"
 	};
 	var NEGATED = [
 		[/^commits$/, "no leader can commit writes"],
@@ -4466,153 +4466,6 @@ isOn: optional("figure", FLAG) },
 		if (!puzzle || errors.length > 0) throw new Error(`puzzles/${name}.md: ${errors.map(puzzleErrorText).join(" ")}`);
 		return puzzle;
 	}
-	// \0virtual:topics/evening
-	var evening_default = [
-		{
-			"slug": "log",
-			"title": "The replicated log",
-			"items": [{
-				"kind": "lesson",
-				"name": "01-consensus",
-				"minutes": 7
-			}, {
-				"kind": "puzzle",
-				"name": "three-copies",
-				"minutes": 3
-			}]
-		},
-		{
-			"slug": "elections",
-			"title": "Elections",
-			"items": [
-				{
-					"kind": "lesson",
-					"name": "02-elections",
-					"minutes": 6
-				},
-				{
-					"kind": "puzzle",
-					"name": "quiet-election",
-					"minutes": 3
-				},
-				{
-					"kind": "puzzle",
-					"name": "same-term",
-					"minutes": 3
-				}
-			]
-		},
-		{
-			"slug": "partitions",
-			"title": "Partitions",
-			"items": [
-				{
-					"kind": "lesson",
-					"name": "07-partitions",
-					"minutes": 6
-				},
-				{
-					"kind": "puzzle",
-					"name": "three-leaders",
-					"minutes": 3
-				},
-				{
-					"kind": "puzzle",
-					"name": "lost-write",
-					"minutes": 3
-				}
-			]
-		},
-		{
-			"slug": "voting-rule",
-			"title": "Who may be elected",
-			"items": [
-				{
-					"kind": "lesson",
-					"name": "09-quorums",
-					"minutes": 5
-				},
-				{
-					"kind": "puzzle",
-					"name": "new-leader",
-					"minutes": 3
-				},
-				{
-					"kind": "puzzle",
-					"name": "acknowledged-write",
-					"minutes": 3
-				},
-				{
-					"kind": "puzzle",
-					"name": "longest-log",
-					"minutes": 3
-				}
-			]
-		},
-		{
-			"slug": "clients",
-			"title": "Clients and retries",
-			"items": [
-				{
-					"kind": "lesson",
-					"name": "08-clients",
-					"minutes": 7
-				},
-				{
-					"kind": "puzzle",
-					"name": "late-message",
-					"minutes": 3
-				},
-				{
-					"kind": "puzzle",
-					"name": "applied-twice",
-					"minutes": 3
-				}
-			]
-		},
-		{
-			"slug": "reads",
-			"title": "Reads and leases",
-			"items": [
-				{
-					"kind": "lesson",
-					"name": "11-reading",
-					"minutes": 5
-				},
-				{
-					"kind": "puzzle",
-					"name": "old-leader",
-					"minutes": 3
-				},
-				{
-					"kind": "puzzle",
-					"name": "fresh-leader",
-					"minutes": 3
-				}
-			]
-		},
-		{
-			"slug": "figure-8",
-			"title": "Figure 8",
-			"items": [
-				{
-					"kind": "lesson",
-					"name": "06-figure-8",
-					"minutes": 6
-				},
-				{
-					"kind": "puzzle",
-					"name": "figure-8",
-					"minutes": 3
-				},
-				{
-					"kind": "puzzle",
-					"name": "ghost",
-					"minutes": 3
-				}
-			]
-		}
-	];
 	// \0virtual:topics/rules
 	var rules_default = [
 		{
@@ -4628,7 +4481,6 @@ isOn: optional("figure", FLAG) },
 				"election-majority",
 				"count-voters-once",
 				"votes-of-this-term",
-				"durable-vote",
 				"timer-only-when-heard",
 				"timer-on-vote"
 			]
@@ -4649,6 +4501,32 @@ isOn: optional("figure", FLAG) },
 			"slug": "voting-rule",
 			"title": "Who may be elected",
 			"items": ["up-to-date-vote", "term-before-index"]
+		},
+		{
+			"slug": "repair",
+			"title": "Log repair and snapshots",
+			"items": [
+				"log-check",
+				"truncate-on-conflict",
+				"commit-what-was-sent",
+				"commit-after-check",
+				"ack-what-was-sent",
+				"stale-ack",
+				"ask-for-all",
+				"keep-what-follows",
+				"drop-what-conflicts"
+			]
+		},
+		{
+			"slug": "disks",
+			"title": "Crashes and disks",
+			"items": [
+				"durable-vote",
+				"synced-vote",
+				"synced-ack",
+				"synced-own-copy",
+				"synced-as-stands"
+			]
 		},
 		{
 			"slug": "clients",
@@ -4674,31 +4552,6 @@ isOn: optional("figure", FLAG) },
 			"slug": "figure-8",
 			"title": "Figure 8",
 			"items": ["own-term-commit"]
-		},
-		{
-			"slug": "repair",
-			"title": "Log repair and snapshots",
-			"items": [
-				"log-check",
-				"truncate-on-conflict",
-				"commit-what-was-sent",
-				"commit-after-check",
-				"ack-what-was-sent",
-				"stale-ack",
-				"ask-for-all",
-				"keep-what-follows",
-				"drop-what-conflicts"
-			]
-		},
-		{
-			"slug": "disks",
-			"title": "Crashes and disks",
-			"items": [
-				"synced-vote",
-				"synced-ack",
-				"synced-own-copy",
-				"synced-as-stands"
-			]
 		},
 		{
 			"slug": "membership",
@@ -4796,15 +4649,16 @@ isOn: optional("figure", FLAG) },
 		"stale-append",
 		"truncate-on-conflict"
 	];
-	/** The evening offers these only as the right answer, because most of its puzzles come before they are taught. */
-	var rulesOfLastChapter = () => rules_default.find(({ slug }) => slug === evening_default.at(-1)?.slug)?.items ?? [];
-	/** The choice follows from the allowed moves, so it looks the same whether or not the puzzle is impossible. */
-	function ruleChoices({ allowed, position, impossible, fields }, isOnEvening = false) {
+	/**
+	* The choice follows from the allowed moves, so it looks the same whether or not the puzzle is impossible. In the evening, it has only
+	* rules that were `taught`.
+	*/
+	function ruleChoices({ allowed, position, impossible, fields }, taught) {
 		if (impossible === null && fields.solve === null) return allRules();
 		const off = timedSettings(parseScenario(position)).flatMap(({ setting: { name, scope, value } }) => name === "rule" && value === "off" ? scope : []);
 		const topical = TOPICS$1.flatMap(([kind, ...rules]) => allowed.some((one) => one.kind === kind) ? rules : []);
-		const untaught = isOnEvening ? rulesOfLastChapter() : [];
-		const chosen = [.../* @__PURE__ */ new Set([...topical, ...GENERAL])].filter((rule) => !off.includes(rule) && !untaught.includes(rule)).slice(0, CHOICES);
+		const candidates = taught ? [...topical.filter((rule) => taught.includes(rule)), ...taught] : [...topical, ...GENERAL];
+		const chosen = [...new Set(candidates)].filter((rule) => !off.includes(rule)).slice(0, CHOICES);
 		if (impossible && !chosen.includes(impossible)) chosen.splice(-1, 1, impossible);
 		return namedRules(chosen);
 	}
@@ -19941,7 +19795,7 @@ ${[...lines, ...below].join("\n")}
 		reserved: () => [],
 		place(view, texts, outlines = []) {
 			const rounds = view.ui.spotlight?.rounds ?? [];
-			const key = keyOf$1(rounds, view.layout.size, view.ui.isStill ?? false);
+			const key = keyOf$2(rounds, view.layout.size, view.ui.isStill ?? false);
 			const arrows = arrowsOf(rounds, view, texts);
 			const taken = [...obstaclesIn(view, texts, outlines), ...key.map(({ box }) => box)];
 			return {
@@ -20033,7 +19887,7 @@ ${[...lines, ...below].join("\n")}
 		return lines;
 	}
 	/** The key is centred at the bottom. */
-	function keyOf$1(rounds, size, canGrow) {
+	function keyOf$2(rounds, size, canGrow) {
 		return keyLines(rounds, size.width, canGrow).flatMap((line, i, { length }) => line.items.map(({ text, x, width, round: one }) => ({
 			lines: [text],
 			round: one,
@@ -20367,8 +20221,8 @@ ${[...lines, ...below].join("\n")}
 		});
 	}));
 	// www/diagrams/appearance/disks.ts
-	function legend(box, processTop, ui) {
-		const size = ui.spotlight?.hasPageCache || box.width < LEGEND_WIDTH ? NOTE_SIZE : 12;
+	function legend(box, ui) {
+		const size = box.width < LEGEND_WIDTH ? NOTE_SIZE : 12;
 		const item = (title, note, top) => {
 			const lines = wrapped(note, box.width - 2, NOTE_SIZE).slice(0, 3);
 			const y = top + STORE.height / 2 - 6.5 * lines.length;
@@ -20380,20 +20234,17 @@ ${[...lines, ...below].join("\n")}
 				y: y + 14 + 12 * i
 			}, NOTE_SIZE, "note"))];
 		};
-		const withoutPower = labelOf$1(ui, "lost without power");
-		const volatile = ui.spotlight?.hasPageCache ? [item("process", "lost in a crash", processTop), item("page cache", withoutPower, 0)] : item(labelOf$1(ui, "memory"), withoutPower, 0);
+		const volatile = item(labelOf$1(ui, "memory"), labelOf$1(ui, "lost without power"), 0);
 		return b`<g class="stores-legend" aria-hidden="true" transform=${translate(box)}>
     ${volatile}${item(labelOf$1(ui, "disk"), labelOf$1(ui, "survives"), DISK_TOP)}</g>`;
 	}
 	function stores(s, box, ui) {
 		const isSyncing = s.lastIndex > s.syncedIndex || s.unsynced > 0;
-		const isCache = ui.spotlight?.hasPageCache;
-		const hasMemory = s.up || !s.unpowered && (isSyncing || isCache);
-		const last = isCache ? s.writtenIndex : s.lastIndex;
-		const inMemory = hasMemory ? last : 0;
+		const hasMemory = s.up || !s.unpowered && isSyncing;
+		const inMemory = hasMemory ? s.lastIndex : 0;
 		const store = (kind, y, content) => b`<g transform="translate(0 ${y})"><rect class=${kind} width=${STORE.width} height=${STORE.height} rx="7" />${content}</g>`;
 		return b`<g class="stores" role="img" transform=${translate(box)}
-      aria-label="Entries of ${nameOf$1(ui, s.id)}: ${inMemory} in ${isCache ? "the page cache" : "memory"}, ${s.syncedIndex} on disk">
+      aria-label="Entries of ${nameOf$1(ui, s.id)}: ${inMemory} in memory, ${s.syncedIndex} on disk">
     ${store(classes("volatile", !hasMemory && "wiped"), 0, hasMemory ? contents(s, inMemory, s, ui) : A$1)}
     ${label(fitted([`↓ ${labelOf$1(ui, "fsync")}`], STORE.width, NOTE_SIZE, true), {
 			x: STORE.width / 2,
@@ -20490,19 +20341,9 @@ ${[...lines, ...below].join("\n")}
 					width: Math.min(LEGEND_WIDTH, left - 1),
 					height: HEIGHT$1
 				}));
-				const processTop = -below - STORE.height / 2;
-				const ofProcesses = ui.spotlight?.hasPageCache ? legends.map((box) => ({
-					...box,
-					y: box.y + processTop,
-					height: STORE.height
-				})) : [];
 				return {
-					boxes: [
-						...boxes,
-						...legends,
-						...ofProcesses
-					],
-					draw: () => [...legends.map((box) => legend(box, processTop, ui)), ...frame.servers.map((s, i) => stores(s, boxes[i], ui))]
+					boxes: [...boxes, ...legends],
+					draw: () => [...legends.map((box) => legend(box, ui)), ...frame.servers.map((s, i) => stores(s, boxes[i], ui))]
 				};
 			}
 		};
@@ -31265,12 +31106,12 @@ ${[...lines, ...below].join("\n")}
 				height: round$1(height + 2 * MARGIN$2)
 			};
 			const outlines = tops.map((top) => b`<rect x=${-outer.width / 2} y=${round$1(top)} width=${outer.width} height=${outer.height} rx="6" />`);
-			const lineX = lower - upper < 1.5 * grid.row ? 0 : outer.width / 2;
+			const line = lower - upper < 1.5 * grid.row ? b`<path d="M0 ${round$1(upper + outer.height)}V${round$1(lower)}" />` : A$1;
 			return b`${refusals}<g class=${classes("compared", latest.isMatch && "matches")} transform=${translate({
 				x: columnCentre(latest.index, grid),
 				y: 0
 			})}>
-      ${outlines}<path d="M${lineX} ${round$1(upper + outer.height)}V${round$1(lower)}" />
+      ${outlines}${line}
       ${label(answerOf$3(latest, ui), {
 				x: 0,
 				y
@@ -31293,56 +31134,69 @@ ${[...lines, ...below].join("\n")}
 	init_rows$1();
 	/** The space between two servers. */
 	var SPACE = 10;
-	var LABEL_WIDTH = 54;
 	var shelfHeight = ({ row }) => (row - SPACE) / 2;
 	var shelfTop = (isDisk, grid) => SPACE / 2 + (isDisk ? shelfHeight(grid) : 0);
 	var isOnDisk = (index, server) => storageOf(index, server) === "on-disk";
-	var SHELVES = {
-		entries: { draw(server, whole) {
-			const row = shelfHeight(whole.grid);
-			const grid = {
-				...whole.grid,
-				row,
-				cell: {
-					...whole.grid.cell,
-					height: round$1(row - 7)
-				}
-			};
-			const view = {
-				...whole,
-				grid
-			};
-			const onShelf = (isDisk, content) => b`<g class="shelved" transform=${translate({
-				x: 0,
-				y: shelfTop(isDisk, whole.grid)
-			})}>${content}</g>`;
-			const entries = repeat(server.log.filter(({ index }) => isInView(index, grid)), ({ index }) => index, (cell) => onShelf(isOnDisk(cell.index, server), b`<g transform=${translate(cellAt$1(cell.index, grid))}>${entry$1(cell, server, view)}</g>`));
-			return [
-				onShelf(true, ENTRIES.draw({
-					...server,
-					log: []
-				}, view)),
-				entries,
-				hasReplaced(server, view.ui) ? REMOVED.draw(server, whole) : onShelf(false, REMOVED.draw(server, view))
-			];
-		} },
-		width: () => LABEL_WIDTH,
-		lowestRow: () => 68,
-		draw(server, left, width, { grid, ui }) {
-			const height = shelfHeight(grid);
-			const x = grid.left - 2;
-			const shelf = (isDisk, text) => {
-				const y = shelfTop(isDisk, grid);
-				return b`<g class=${classes("shelf", isDisk ? "of-disk" : "of-memory", !isDisk && server.unpowered && "unpowered")}>
+	var ON_SHELVES = { draw(server, whole) {
+		const row = shelfHeight(whole.grid);
+		const grid = {
+			...whole.grid,
+			row,
+			cell: {
+				...whole.grid.cell,
+				height: round$1(row - 7)
+			}
+		};
+		const view = {
+			...whole,
+			grid
+		};
+		const onShelf = (isDisk, content) => b`<g class="shelved" transform=${translate({
+			x: 0,
+			y: shelfTop(isDisk, whole.grid)
+		})}>${content}</g>`;
+		const shown = server.up ? server : {
+			...server,
+			committedAtStop: 0
+		};
+		const entries = repeat(server.log.filter(({ index }) => isInView(index, grid)), ({ index }) => index, (cell) => onShelf(isOnDisk(cell.index, server), b`<g transform=${translate(cellAt$1(cell.index, grid))}>${entry$1(cell, shown, view)}</g>`));
+		return [
+			onShelf(true, ENTRIES.draw({
+				...server,
+				log: []
+			}, view)),
+			entries,
+			hasReplaced(server, view.ui) ? REMOVED.draw(server, whole) : onShelf(false, REMOVED.draw(server, view))
+		];
+	} };
+	function shelves(labelWidth, diskText) {
+		return {
+			entries: ON_SHELVES,
+			width: () => labelWidth,
+			lowestRow: () => 68,
+			draw(server, left, width, { grid, ui }) {
+				const height = shelfHeight(grid);
+				const x = grid.left - 2;
+				const shelf = (isDisk, text) => {
+					const y = shelfTop(isDisk, grid);
+					return b`<g class=${classes("shelf", isDisk ? "of-disk" : "of-memory", !isDisk && server.unpowered && "unpowered")}>
         <rect x=${round$1(x)} y=${round$1(y)} width=${round$1(left + width - x)} height=${round$1(height)} rx="4" />
         ${label(text, {
-					x: left + width - 4,
-					y: y + height / 2
-				}, 11, "soft end")}</g>`;
-			};
-			return [shelf(false, labelOf$1(ui, server.unpowered ? "no power" : "memory")), shelf(true, labelOf$1(ui, "disk"))];
-		}
-	};
+						x: left + width - 4,
+						y: y + height / 2
+					}, 11, "soft end")}</g>`;
+				};
+				return [shelf(false, labelOf$1(ui, server.unpowered ? "no power" : "memory")), shelf(true, diskText(server, ui))];
+			}
+		};
+	}
+	var SHELVES = shelves(54, (_, ui) => labelOf$1(ui, "disk"));
+	/** For a lesson, which also teaches that the term and the vote are on disk. */
+	var SHELVES_WITH_VOTES = shelves(140, (server, ui) => {
+		const { term, votedFor } = server.onDisk ?? server;
+		const vote = votedFor ? `, ${labelOf$1(ui, "vote")} ${nameOf$1(ui, votedFor)}` : "";
+		return labelOf$1(ui, "#: #", labelOf$1(ui, "disk"), labelOf$1(ui, "term #", term) + vote);
+	});
 	/** The entries that a power failure would erase. */
 	function spokenShelves(servers, ui) {
 		const facts = [];
@@ -31660,7 +31514,11 @@ ${[...lines, ...below].join("\n")}
 	function onStage$6(base, request) {
 		const { frame, ui } = request.viewModel;
 		const lost = lostOnStage(request.viewModel, "")(frame);
-		const chosen = chosenLook(base, request);
+		let chosen = chosenLook(base, request);
+		if (request.isLesson && chosen.aside === SHELVES) chosen = {
+			...chosen,
+			aside: SHELVES_WITH_VOTES
+		};
 		const isGrouped = request.hasCluster && !ui.spotlight?.keepsOrder;
 		const struck = struckWrites(ui, lost, frame);
 		const repair = request.layers.includes("repair") && repairLook(checksOnStage(request.viewModel, "")(frame), ui);
@@ -33062,8 +32920,8 @@ ${[...lines, ...below].join("\n")}
 	var COURSE_HEIGHT = 54;
 	var text$1 = (look, x, y, size, content) => b`<text class=${look} x=${round$1(x)} y=${round$1(y)} font-size=${size}>${content}</text>`;
 	function compareDiagram(reads, ui, width) {
-		const { client, server, key } = reads.question;
-		const title = labelOf$1(ui, "# asks # for #", nameOf$1(ui, client), nameOf$1(ui, server), key);
+		const { client, server } = reads.question;
+		const title = labelOf$1(ui, "# asks # for #", nameOf$1(ui, client), nameOf$1(ui, server), reads.question.key);
 		const heading = wrapped(title, width, LARGE$1 + 2);
 		const rows = reads.rows.map((row) => ({
 			row,
@@ -33080,7 +32938,16 @@ ${[...lines, ...below].join("\n")}
 		].map((name) => fitted([name], 130, SMALL$1));
 		const left = (isWide ? MODE : 0) + Math.max(...lanes.map((name) => textWidth(name, SMALL$1))) + 8;
 		const lengthUs = axisUs(reads.rows.map(({ read }) => read));
-		let height = heading.length * 20 + 12;
+		const key = reads.isCompact ? keyOf$1(ui) : null;
+		const isKeyBeside = key !== null && textWidth(title, LARGE$1, true) + key.width + 24 <= width;
+		const keyAt = isKeyBeside ? {
+			x: width - key.width,
+			y: 13
+		} : {
+			x: 0,
+			y: heading.length * 20 + 12
+		};
+		let height = heading.length * 20 + (key && !isKeyBeside ? 28 : 12);
 		const drawn = rows.map(({ row, name, how, verdict, answer, reason }) => {
 			const top = height;
 			const details = wrapped(isWide ? reason : reason || how, isWide ? answerWidth : width, SMALL$1);
@@ -33113,7 +32980,27 @@ ${[...lines, ...below].join("\n")}
 		return {
 			height,
 			svg: b`<svg class="picture compare" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label="${title}. ${spoken.join(" ")}">
-      ${heading.map((line, i) => text$1("strong", 0, 18 + i * 20, LARGE$1, line))}${drawn}</svg>`
+      ${heading.map((line, i) => text$1("strong", 0, 18 + i * 20, LARGE$1, line))}${key ? b`<g transform="translate(${round$1(keyAt.x)} ${keyAt.y})">${key.drawing}</g>` : A$1}${drawn}</svg>`
+		};
+	}
+	var KEY = [
+		["message", b`<path d="M1 4L17 -4" />`],
+		["reply", b`<path class="answer" d="M1 -4L14 2" /><path class="end" d="M14 2h.01" />`],
+		["lost", b`<path class="loss" d="M13 0${CROSS$1}" />`],
+		["waits", b`<path class="waits" d="M1 0H19" />`]
+	];
+	/** Explains the lines, for a reader who has not chosen this picture. */
+	function keyOf$1(ui) {
+		const drawing = [];
+		let x = 0;
+		for (const [word, sample] of KEY) {
+			const name = labelOf$1(ui, word);
+			drawing.push(b`<g class="compared read-course" transform="translate(${round$1(x)} 0)">${sample}${text$1("detail", 24, 4, SMALL$1, name)}</g>`);
+			x += 24 + textWidth(name, SMALL$1) + 12;
+		}
+		return {
+			width: x,
+			drawing
 		};
 	}
 	var MARKS = {
@@ -47422,7 +47309,7 @@ ${[...lines, ...below].join("\n")}
 		"That would change nothing.": "这不会带来任何变化。",
 		Cancel: "取消",
 		"only #": "仅限 #",
-		"If its term is too low to win, it runs again in a higher one.": "如果只是因为任期太低而落选，它会用更高的任期再次参选。",
+		"If they have already voted in its term, or have a later one, it tries again in a new term.": "如果它们在该任期已经投过票，或者已进入更高的任期，它会在新的任期再试一次。",
 		"If that commits the write, it tells them.": "如果写入因此提交，它也会通知这些节点。",
 		"It sends them the entries that they lack. If that commits an entry, it tells them.": "它会发送这些节点缺少的条目。如果条目因此提交，也会通知它们。",
 		"Which server is cut off from the others?": "隔离哪个节点？",
@@ -47761,6 +47648,7 @@ ${[...lines, ...below].join("\n")}
 		heartbeat: "心跳",
 		"# entries": "# 个条目",
 		entries: "条目",
+		message: "消息",
 		reply: "回复",
 		request: "请求",
 		vote: "投票",
@@ -48318,7 +48206,7 @@ ${[...lines, ...below].join("\n")}
 		"# still waits for an answer": "# 仍在等待回复",
 		"# reads the value #": "# 读到值 #",
 		"# reads, and finds no value": "# 读取，但没有读到值",
-		"a client gets an outdated or impossible result": "客户端得到了过期或不可能的结果",
+		"a client gets a wrong result, such as an outdated value": "客户端得到了错误的结果，例如过期的值",
 		"two servers have won the same term": "两个节点赢得了同一个任期",
 		"a leader lacks a committed entry": "Leader 缺少已提交的条目",
 		"two servers have applied different entries at the same index": "两个节点在同一索引处应用了不同的条目",
@@ -48360,7 +48248,7 @@ ${[...lines, ...below].join("\n")}
 		"a client has given up on a write": "有客户端放弃了一次写入",
 		"a write has been applied although its client gave up": "客户端已放弃的写入仍被应用",
 		"an acknowledged write is in no log": "已确认的写入不在任何日志中",
-		"no client has got an outdated or impossible result": "没有客户端得到过期或不可能的结果",
+		"no client has got a wrong result, such as an outdated value": "没有客户端得到错误的结果，例如过期的值",
 		"all of Raft’s guarantees hold": "Raft 的所有保证都成立",
 		"the setting “#” is in force": "设置“#”已生效",
 		"all election timeouts are equal": "所有选举超时都相同",
