@@ -15,8 +15,8 @@ test.describe('without JavaScript', () => {
     await expect(link(page, 'Start')).toHaveAttribute('href', '../?lesson=01-consensus');
     await expect(link(page, /^Lesson: /)).toHaveCount(9);
     await expect(link(page, 'How Raft works')).toBeInViewport();
-    await link(page, 'Crashes and disks').click();
-    await expect(title(page)).toHaveText('Crashes and disks');
+    await link(page, 'Membership changes').click();
+    await expect(title(page)).toHaveText('Membership changes');
   });
 });
 
@@ -193,7 +193,7 @@ test('the minutes that are left include skipped chapters, and Continue comes rou
   const items = eveningChapters().flatMap(({ items }, i) =>
     items.map((item) => ({ ...item, chapter: i + 1 })),
   );
-  const done = items.filter(({ chapter }) => chapter === 1 || chapter === 7);
+  const done = items.filter(({ chapter }) => chapter === 1 || chapter === 9);
   const names = (kind: string) => done.filter((item) => item.kind === kind).map(({ name }) => name);
   const progress = {
     completed: names('lesson'),
