@@ -153,7 +153,7 @@ async function resize(page: Page, [width, height]: readonly [number, number]): P
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 }
 
-for (const [what, looks] of sample(Object.entries(LOOKS), 2))
+for (const [what, looks] of sample(Object.entries(LOOKS), 4))
   test(`${what}: no accessibility problems`, async ({ page }) => {
     test.slow(); // there are many parts to check
     await page.setViewportSize({ width: 1440, height: 900 });

@@ -162,7 +162,7 @@ const CARD_PAGES = [
   ...columns(520).map((size) => ({ size, query: '?embed&controls=explore' })),
 ];
 
-for (const { size, query } of sample(CARD_PAGES, 2))
+for (const { size, query } of sample(CARD_PAGES, 4))
   test(`the cards at ${sized(size)}${query && ' in an embed'}`, async ({ page }) => {
     await page.setViewportSize(size);
     await visit(page, `./${query}${REFUSED_VOTE}/view=stage/at=18ms`);

@@ -46,7 +46,7 @@ async function copied(page: Page, format: string): Promise<string> {
   return page.getByRole('textbox', { name: 'Text to copy' }).inputValue();
 }
 
-for (const name of sample(NAMES, 9))
+for (const name of sample(NAMES, 27))
   freshTest(`${name} is the same in a post, as Markdown, HTML and iframe`, async ({ page }) => {
     const site = await hosts();
     await page.setViewportSize(PHONE);

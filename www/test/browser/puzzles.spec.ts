@@ -120,7 +120,7 @@ async function expectOneScreen(page: Page, buttons: string): Promise<void> {
   }
 }
 
-for (const name of sample(PUZZLES, 3))
+for (const name of sample(PUZZLES, 9))
   test(`${name} has few words on a laptop, and fits one screen of a phone`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.goto(`./?puzzle=${name}`);

@@ -56,7 +56,7 @@ const WINDOWS = [
   { width: 390, height: 844 },
 ];
 
-for (const [n, [slug, panel, moves, answer]] of sample(QUESTIONS, 2).entries())
+for (const [n, [slug, panel, moves, answer]] of sample(QUESTIONS, 4).entries())
   test(`suggested moves answer a question about ${slug}, on a laptop and on a phone`, async ({ page }) => {
     await page.goto(`./questions/${slug}.html`);
     const place = () =>
