@@ -84,7 +84,7 @@ export const QUERIES: readonly (readonly [query: string, ...right: string[]])[] 
   ['power outage', 'power-failure'],
   ['one vote per term', 'broken/one-vote', '02-elections'],
   ['when to reset the election timer', 'broken/timer-only-when-heard', 'broken/timer-on-vote'],
-  ['lesson 11', '06-figure-8'],
+  ['lesson 15', '06-figure-8'],
   ['leader elction', '02-elections', 'first-value'],
   ['snapshto', '16-snapshots'],
   ['partiton', 'minority-partition', '07-partitions'],

@@ -85,6 +85,7 @@ test('the gallery plays a figure, and its code names this copy of the website', 
   await page.getByRole('link', { name: 'Figures', exact: true }).click();
   await expect(page).toHaveURL(`${site}figures/`);
   await page.goto(`${site}figures/#election`);
+  await page.locator('#election raft-playground .about').click();
   await expect(page.locator('#election raft-playground .figure-link a')).toBeVisible();
   await page.locator('#election').getByRole('link', { name: 'Embed' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Copy Markdown' }).click();

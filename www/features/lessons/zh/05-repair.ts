@@ -48,8 +48,8 @@ export const LABELS = {
     '被拒绝后，S3 把 S5 的 nextIndex 降到 4，改问条目 3。它会一步步后退，直到通过检查。',
   'S5 has received an entry': 'S5 收到一个条目',
   'The logs agree up to entry 1': '两份日志到条目 1 为止一致',
-  'S3 has stepped back to entry 1, which S5 has. So S5 has accepted the entry that follows it.':
-    'S3 退到了条目 1，S5 有这一条，于是接受了它后面的条目。',
+  'S3 has stepped back to entry 1, which S5 has. So S5 has accepted the next one. Real systems often back up faster.':
+    'S3 退到了条目 1，S5 有这一条，于是接受了下一条。实际的系统往往退得更快。',
   "AppendEntries also carries S3's commit index, 5. S5 follows it only up to entry 2, the last one that it knows to match.":
     'AppendEntries 还带着 S3 的提交索引 5。S5 只跟到条目 2，因为它只能确定到这一条为止是一致的。',
   'The triangle ▲ below a log is its **matchIndex**: how far S3 *knows* that it matches. It starts at 0, and rises with each success.':

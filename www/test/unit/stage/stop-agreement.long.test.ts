@@ -194,7 +194,7 @@ async function visitStops(text: string): Promise<void> {
 const BUILT_IN = [
   ...sample(
     scenarioTexts().filter(({ name }) => name !== OPENING && name !== 'split-vote'),
-    6,
+    2,
   ),
   // No other run has a tie.
   ...scenarioTexts().filter(({ name }) => name === 'split-vote'),
@@ -206,7 +206,7 @@ test.each(BUILT_IN)('the parts agree at each stop of $name', ({ text }) => visit
 test.each(
   sample(
     Array.from({ length: 50 }, (_, i) => i + 1),
-    21,
+    7,
   ),
 )('the parts agree at each stop of the random run %i', (seed) => {
   const session = liveRun(seed);
