@@ -408,8 +408,9 @@ async function inBrowser(kind, address, steps) {
 test('a link has the same tables for regions in both browsers', {
   skip: FIREFOX.skip || CHROMIUM.skip || SLOW,
   timeout: 240_000,
-}, async () => {
+}, async (t) => {
   const server = await serve(SITE, '0', strict);
+  t.after(() => server.close());
   const link = `${server.address}?scenario=around-the-world&view=stage&at=900ms&panel=reads`;
   const readTables = () => {
     const root = document.querySelector('raft-playground')?.shadowRoot;
@@ -418,7 +419,6 @@ test('a link has the same tables for regions in both browsers', {
   const tablesIn = (kind) =>
     inBrowser(kind, link, async (app) => (await until(app.page, readTables)).jsonValue());
   const tables = await tablesIn(CHROMIUM);
-  assert.match(tables, /172\sms/);
+  assert.match(tables, /A write99\sms192\sms268\sms/);
   assert.equal(await tablesIn(FIREFOX), tables);
-  server.close();
 });

@@ -311,7 +311,7 @@ test('a button names the servers that its move is limited to, and picks none of 
   await page.move('Run for leader');
   expect(page.texts('.move-menu .moves-server')).toEqual(['S2']);
   await page.click('S2', '.move-menu button');
-  expect(page.texts('.move-menu').join()).toMatch(/does S2 ask.*runs again in a higher one/s);
+  expect(page.texts('.move-menu').join()).toMatch(/does S2 ask.*tries again in a new term/s);
 });
 
 describe('nobody wins', () => {
